@@ -78,6 +78,12 @@ final class KubeconfigOptions {
   private static KubernetesClient connect(Config config) {
     // HTTP/2 would turn a 401 into a broken connection on Java 17.
     config.setHttp2Disable(true);
+    boolean hasCertificate =
+        config.getClientCertData() != null || config.getClientCertFile() != null;
+    if (hasCertificate && config.getAutoOAuthToken() == null && config.getAuthProvider() == null) {
+      // Without a token, the client would look for one in the kubeconfig before every request.
+      config.setOauthToken("");
+    }
     config.setUserAgent(MergeUserAgent.NAME);
     return new KubernetesClientBuilder()
         .withConfig(config)

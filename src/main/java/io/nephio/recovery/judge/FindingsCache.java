@@ -5,6 +5,7 @@ import io.nephio.recovery.facts.Cluster;
 import io.nephio.recovery.facts.ClusterRef;
 import io.nephio.recovery.facts.ClusterResources;
 import io.nephio.recovery.facts.Listing;
+import io.nephio.recovery.facts.Node;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,10 @@ public final class FindingsCache {
    */
   List<Finding> findings(
       Part part, ClusterContext context, Function<ClusterContext, List<Finding>> judges) {
-    Cluster cluster = part == Part.PODS ? withoutLeases(context.cluster()) : context.cluster();
+    Cluster cluster =
+        part == Part.MACHINES && needsLeases(context)
+            ? context.cluster()
+            : withoutLeases(context.cluster());
     Key key = new Key(cluster.ref(), part);
     Entry entry = entries.get(key);
     if (entry == null || !entry.holdsFor(cluster, context.policy(), context.now())) {
@@ -70,7 +74,12 @@ public final class FindingsCache {
     return entry.findings();
   }
 
-  /** Kubelets renew their Leases all the time, and no pod fails by that. */
+  /** Kubelets renew their Leases all the time. That tells nothing new of Nodes that are Ready. */
+  private static boolean needsLeases(ClusterContext context) {
+    return !context.cluster().nodes().items().stream().allMatch(Node::isReady)
+        || context.cluster().contents().leases().items().stream().anyMatch(context::hasExpired);
+  }
+
   private static Cluster withoutLeases(Cluster cluster) {
     ClusterResources all = cluster.contents();
     return cluster.withResources(

@@ -14,15 +14,18 @@ import io.nephio.recovery.facts.Cluster;
 import io.nephio.recovery.facts.ClusterResourcesSample;
 import io.nephio.recovery.facts.FleetSample;
 import io.nephio.recovery.facts.PodSample;
+import io.nephio.recovery.judge.FindingsCache.Part;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Looks twice at a cluster, and tells whether it was judged twice. */
@@ -78,6 +81,31 @@ class FindingsCacheTest {
         .isEqualTo(find(new FindingsCache(), cluster(second), NOW.plus(later), judged));
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a Ready Node renews its Lease,  true,  PT0S, PT1S, 1",
+    "its Lease is listed as expired, true,  PT1M, PT1S, 2",
+    "its Lease runs out,             true,  PT5S, PT1M, 2",
+    "a silent Node renews its Lease, false, PT0S, PT1S, 2"
+  })
+  void judgesNodesAgainOnlyForALeaseThatMatters(
+      String name, boolean isReady, String renewed, Duration later, int times) {
+    FindingsCache cache = new FindingsCache();
+    AtomicInteger judged = new AtomicInteger();
+    var node = isReady ? ready("w1") : FleetSample.silent("w1", ago("PT1H"));
+    Function<String, Cluster> withLease =
+        age ->
+            FleetSample.cluster("c")
+                .nodes(node)
+                .contents(contents().lease("w1", ago(age)).contents())
+                .cluster();
+
+    find(cache, Part.MACHINES, withLease.apply("PT5S"), NOW, judged);
+    find(cache, Part.MACHINES, withLease.apply(renewed), NOW.plus(later), judged);
+
+    assertThat(judged).hasValue(times);
+  }
+
   @Test
   void forgetsClustersThatAreGone() {
     FindingsCache cache = new FindingsCache();
@@ -99,8 +127,13 @@ class FindingsCacheTest {
 
   private static List<Finding> find(
       FindingsCache cache, Cluster cluster, Instant now, AtomicInteger judged) {
+    return find(cache, Part.PODS, cluster, now, judged);
+  }
+
+  private static List<Finding> find(
+      FindingsCache cache, Part part, Cluster cluster, Instant now, AtomicInteger judged) {
     return cache.findings(
-        FindingsCache.Part.PODS,
+        part,
         new ClusterContext(cluster, ClusterPolicySpec.defaults(), FailureHistory.EMPTY, now),
         context -> {
           judged.incrementAndGet();

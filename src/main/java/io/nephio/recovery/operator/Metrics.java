@@ -7,13 +7,7 @@ import io.nephio.recovery.api.RemediationSpec;
 import io.nephio.recovery.lifecycle.PhaseDuration;
 
 /** Counters and timers of the operator. Their names come from the recovery flow. */
-final class Metrics {
-  private final MeterRegistry registry;
-
-  Metrics(MeterRegistry registry) {
-    this.registry = registry;
-  }
-
+record Metrics(MeterRegistry registry) {
   /** Counts an action that has happened. */
   void actionHappened(RemediationSpec spec) {
     boolean cleanUp = spec.action() == Action.DeletePod && !spec.pods().isEmpty();

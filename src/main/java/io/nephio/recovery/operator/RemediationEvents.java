@@ -15,17 +15,7 @@ import java.util.Optional;
  * Reports what happens to a remediation as events and metrics, and triggers the policies when its
  * phase changes.
  */
-final class RemediationEvents {
-  private final EventRecorder events;
-  private final Metrics metrics;
-  private final Runnable triggerPolicies;
-
-  RemediationEvents(EventRecorder events, Metrics metrics, Runnable wake) {
-    this.events = events;
-    this.metrics = metrics;
-    this.triggerPolicies = wake;
-  }
-
+record RemediationEvents(EventRecorder events, Metrics metrics, Runnable triggerPolicies) {
   /** Reports a new status after it was written to the ledger. */
   void statusWritten(Remediation before, RemediationStatus after) {
     Phase phase = after.phase();

@@ -29,17 +29,7 @@ import java.util.TreeSet;
  * <p>The target of the entry is the Cluster, or the owner whose Machines fail, never a single
  * Machine. So the entry keeps its name while Machines come and go.
  */
-final class MassFailures {
-  private final Policy policy;
-  private final ClusterContext context;
-  private final Breakers breakers;
-
-  MassFailures(Policy policy, ClusterContext context, Breakers breakers) {
-    this.policy = policy;
-    this.context = context;
-    this.breakers = breakers;
-  }
-
+record MassFailures(Policy policy, ClusterContext context, Breakers breakers) {
   /**
    * Removes the incidents that belong to mass failures, and returns one decision for each mass
    * failure.

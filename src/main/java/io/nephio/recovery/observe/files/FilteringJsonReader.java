@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * templates, environments and managed fields, and building them would be most of the work. Only
  * observation times are kept from unused fields, because they date the input.
  */
-final class FilteringJsonReader {
+record FilteringJsonReader(JsonParser parser) {
   private static final JsonFactory FACTORY =
       JsonFactory.builder()
           .streamReadConstraints(
@@ -28,12 +28,6 @@ final class FilteringJsonReader {
                   .maxStringLength(YamlLimits.DUMP.characters())
                   .build())
           .build();
-
-  private final JsonParser parser;
-
-  private FilteringJsonReader(JsonParser parser) {
-    this.parser = parser;
-  }
 
   /**
    * Reads all values.

@@ -17,19 +17,13 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /** Reads files, directory trees and standard input, as named on the command line. */
-public final class InputFiles {
+public record InputFiles(InputStream standardInput) {
   private static final String STANDARD_INPUT = "-";
 
   private static final int MAX_BYTES = 1 << 30;
   private static final int HEAD_BYTES = 4096;
   private static final Pattern API_VERSION =
       Pattern.compile("(?m)^[\\s\\-{]*\"?apiVersion\"?\\s*:");
-
-  private final InputStream standardInput;
-
-  public InputFiles(InputStream standardInput) {
-    this.standardInput = standardInput;
-  }
 
   /** Reads what kubectl has printed. */
   ParsedObjects read(List<String> paths) {

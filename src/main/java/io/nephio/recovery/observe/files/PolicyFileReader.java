@@ -17,16 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads ClusterPolicies from files and refuses those that an API server would refuse. */
-final class PolicyFileReader {
+record PolicyFileReader(List<String> problems, List<String> notes) {
   private static final ObjectMapper JSON = new ObjectMapper();
-
-  private final List<String> problems;
-  private final List<String> notes;
-
-  PolicyFileReader(List<String> problems, List<String> notes) {
-    this.problems = problems;
-    this.notes = notes;
-  }
 
   List<Policy> read(ParsedObjects documents, List<String> paths) {
     List<ParsedObject> found =

@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 
 /** Maps the objects inside a workload cluster. */
 public final class ClusterResourcesMapper {
-  /** The conditions of pods that rules ask for, as healthy pods have them. */
   private static final Pattern UNREACHABLE =
       Pattern.compile(
           "(?i)\\b(?:dial \\w{2,5}|lookup|connect(?:ing|ion)? to) ([\\w.:-]{0,252}\\w).{0,100}?"
               + "(connection refused|no such host|i/o timeout|timed out|no route to host)");
 
+  /** The conditions of pods that rules ask for, as healthy pods have them. */
   private static final Map<String, Condition> SATISFIED =
       Map.of("Ready", satisfied("Ready"), "PodScheduled", satisfied("PodScheduled"));
 
@@ -51,7 +51,7 @@ public final class ClusterResourcesMapper {
         ObjectFields.deleting(tree),
         tree.instant("metadata", "deletionTimestamp"),
         tree.has("metadata", "annotations", WellKnownNames.MIRROR_POD),
-        ObjectFields.shared(ObjectFields.controller(tree)),
+        ObjectFields.controller(tree),
         labels.getOrDefault(
             "pod-template-hash", labels.getOrDefault("controller-revision-hash", "")),
         ObjectFields.shared(tree.text("spec", "nodeName")),

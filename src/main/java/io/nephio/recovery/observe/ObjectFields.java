@@ -61,12 +61,10 @@ final class ObjectFields {
   static Optional<Owner> controller(Unstructured tree) {
     for (Unstructured owner : tree.list("metadata", "ownerReferences")) {
       if (owner.bool("controller").orElse(false)) {
-        return Optional.of(
-            new Owner(
-                shared(owner.apiVersion()),
-                shared(owner.kind()),
-                shared(MachineMapper.namespace(tree)),
-                shared(owner.text("name"))));
+        String namespace = MachineMapper.namespace(tree);
+        return shared(
+            Optional.of(
+                new Owner(owner.apiVersion(), owner.kind(), namespace, owner.text("name"))));
       }
     }
     return Optional.empty();

@@ -7,7 +7,6 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -43,10 +42,9 @@ public record Unstructured(Map<?, ?> fields) {
 
   /** Reads quoted booleans too, because programs that save a dump again may quote them. */
   public Optional<Boolean> bool(String... path) {
-    return string(path)
-        .map(text -> text.toLowerCase(Locale.ROOT))
-        .filter(text -> text.equals("true") || text.equals("false"))
-        .map(Boolean::valueOf);
+    String text = text(path);
+    boolean value = text.equalsIgnoreCase("true");
+    return value || text.equalsIgnoreCase("false") ? Optional.of(value) : Optional.empty();
   }
 
   /** Returns the objects in a list. */

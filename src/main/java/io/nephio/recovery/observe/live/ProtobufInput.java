@@ -78,11 +78,12 @@ final class ProtobufInput {
     return position + (int) length;
   }
 
-  String text() throws IOException {
+  /** Returns null for an empty text, which JSON leaves out. */
+  @Nullable String text() throws IOException {
     int end = end();
-    String text = new String(bytes, position, end - position, StandardCharsets.UTF_8);
+    int start = position;
     position = end;
-    return text;
+    return start == end ? null : new String(bytes, start, end - start, StandardCharsets.UTF_8);
   }
 
   /**

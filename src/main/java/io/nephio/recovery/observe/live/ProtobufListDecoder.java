@@ -23,7 +23,8 @@ final class ProtobufListDecoder implements BytesDecoder {
   private static final int ITEM = 2 << 3 | 2;
 
   private final ProtobufInput input = new ProtobufInput();
-  private final Map<String, String> kind;
+  private final String apiVersion;
+  private final String kind;
   private final ProtobufMessage type;
   private final BytesDecoder json;
   private final Consumer<Unstructured> items;
@@ -47,7 +48,8 @@ final class ProtobufListDecoder implements BytesDecoder {
       BytesDecoder json,
       Consumer<Unstructured> items,
       Consumer<Unstructured> list) {
-    this.kind = Map.of("apiVersion", apiVersion, "kind", kind);
+    this.apiVersion = apiVersion;
+    this.kind = kind;
     this.type = type;
     this.json = json;
     this.items = items;
@@ -91,7 +93,8 @@ final class ProtobufListDecoder implements BytesDecoder {
   private void accept(long tag) throws IOException {
     if (inList && tag == ITEM) {
       Map<String, Object> item = type.read(input);
-      item.putAll(kind);
+      item.put("apiVersion", apiVersion);
+      item.put("kind", kind);
       items.accept(new Unstructured(item));
     } else if (inList && tag == LIST_METADATA_FIELD) {
       list.accept(new Unstructured(Map.of("metadata", LIST_METADATA.read(input))));

@@ -14,77 +14,71 @@ final class ProtobufMessage {
 
   private final @Nullable Field[] fields = new Field[32];
 
-  /** Returns null for a value that stands for none. */
-  private interface Reader {
-    @Nullable Object read(ProtobufInput input) throws IOException;
+  /** Reads one field, and adds it to those that were read before. */
+  private interface Field {
+    void read(ProtobufInput input, Map<String, Object> values) throws IOException;
   }
-
-  /** Adds a value to those that were read before. */
-  private interface Adder {
-    void add(Map<String, Object> values, String name, Object value);
-  }
-
-  private record Field(String name, Reader reader, Adder adder) {}
 
   ProtobufMessage text(int number, String name) {
-    return field(number, name, ProtobufInput::text, Map::put);
+    return field(number, (input, values) -> put(values, name, input.text()));
   }
 
   ProtobufMessage integer(int number, String name) {
-    return field(number, name, ProtobufInput::integer, Map::put);
+    return field(number, (input, values) -> values.put(name, input.integer()));
   }
 
   ProtobufMessage bool(int number, String name) {
-    return field(number, name, input -> input.integer() != 0, Map::put);
+    return field(number, (input, values) -> values.put(name, input.integer() != 0));
   }
 
   ProtobufMessage time(int number, String name) {
-    return field(number, name, ProtobufInput::time, Map::put);
+    return field(number, (input, values) -> put(values, name, input.time()));
   }
 
   ProtobufMessage message(int number, String name, ProtobufMessage type) {
-    return field(number, name, type::read, Map::put);
+    return field(number, (input, values) -> values.put(name, type.read(input)));
   }
 
   /** Adds a message whose fields belong to this one in JSON. */
-  @SuppressWarnings("unchecked")
   ProtobufMessage inline(int number, ProtobufMessage type) {
-    return field(
-        number,
-        "",
-        type::read,
-        (values, name, value) -> values.putAll((Map<String, Object>) value));
+    return field(number, (input, values) -> values.putAll(type.read(input)));
   }
 
+  @SuppressWarnings("unchecked")
   ProtobufMessage list(int number, String name, ProtobufMessage type) {
-    return field(number, name, type::read, ProtobufMessage::addToList);
+    return field(
+        number,
+        (input, values) ->
+            ((List<Object>) values.computeIfAbsent(name, n -> new ArrayList<>()))
+                .add(type.read(input)));
   }
 
   /** Adds a map of texts, which is a list of messages with a key and a value. */
+  @SuppressWarnings("unchecked")
   ProtobufMessage map(int number, String name) {
-    return field(number, name, ENTRY::read, ProtobufMessage::addToMap);
+    return field(
+        number,
+        (input, values) -> {
+          Map<String, Object> entry = ENTRY.read(input);
+          ((Map<Object, Object>) values.computeIfAbsent(name, n -> new HashMap<>()))
+              .put(entry.get("key"), entry.getOrDefault("value", ""));
+        });
   }
 
-  private ProtobufMessage field(int number, String name, Reader reader, Adder adder) {
-    fields[number] = new Field(name, reader, adder);
+  private ProtobufMessage field(int number, Field field) {
+    fields[number] = field;
     return this;
   }
 
-  @SuppressWarnings("unchecked")
-  private static void addToList(Map<String, Object> values, String name, Object value) {
-    ((List<Object>) values.computeIfAbsent(name, n -> new ArrayList<>())).add(value);
-  }
-
-  @SuppressWarnings("unchecked")
-  private static void addToMap(Map<String, Object> values, String name, Object value) {
-    Map<?, ?> entry = (Map<?, ?>) value;
-    ((Map<Object, Object>) values.computeIfAbsent(name, n -> new HashMap<>()))
-        .put(entry.get("key"), entry.get("value"));
+  private static void put(Map<String, Object> values, String name, @Nullable Object value) {
+    if (value != null) {
+      values.put(name, value);
+    }
   }
 
   /** Reads a message with its length. */
   Map<String, Object> read(ProtobufInput input) throws IOException {
-    Map<String, Object> values = new HashMap<>();
+    Map<String, Object> values = new HashMap<>(8);
     int end = input.end();
     while (input.position() < end) {
       int tag = (int) input.integer();
@@ -93,10 +87,7 @@ final class ProtobufMessage {
       if (field == null) {
         input.skipValue(tag & 7);
       } else {
-        Object value = field.reader().read(input);
-        if (value != null) {
-          field.adder().add(values, field.name(), value);
-        }
+        field.read(input, values);
       }
     }
     // A broken field may claim to be longer than its message.

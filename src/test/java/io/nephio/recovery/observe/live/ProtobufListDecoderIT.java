@@ -36,7 +36,7 @@ class ProtobufListDecoderIT {
       metadata:
         namespace: default
         name: running
-        labels: {app: web, pod-template-hash: 5f7c9}
+        labels: {app: web, pod-template-hash: 5f7c9, canary: ""}
         annotations: {kubernetes.io/config.mirror: abc}
         finalizers: [example.com/wait]
         ownerReferences:

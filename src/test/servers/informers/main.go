@@ -7,6 +7,7 @@ package main
 import (
 	"fmt"
 	"log"
+	"net"
 	"os"
 	"time"
 
@@ -21,13 +22,13 @@ import (
 func main() {
 	forever := make(chan struct{})
 	var factories []informers.SharedInformerFactory
-	for i, kubeconfig := range os.Args[1:] {
+	for _, kubeconfig := range os.Args[1:] {
 		config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 		if err != nil {
 			log.Fatal(err)
 		}
-		// Clients with the same settings would share one connection.
-		config.UserAgent = fmt.Sprintf("informers/%d", i)
+		// Clients with the same certificates and dialer would share connections, as no two clusters can.
+		config.Dial = (&net.Dialer{}).DialContext
 		config.Timeout = 0
 		factory := informers.NewSharedInformerFactoryWithOptions(
 			kubernetes.NewForConfigOrDie(config), 0, informers.WithTransform(facts))

@@ -2,6 +2,7 @@ package io.nephio.recovery.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.nephio.recovery.api.ClusterPolicy;
 import io.nephio.recovery.api.Phase;
 import io.nephio.recovery.api.Remediation;
@@ -37,6 +38,7 @@ class FleetBenchmark {
           .toList();
   private static final int PODS = 1_000;
   private static final int FAILURES = 10;
+  private static final int STARTS = 5;
 
   /** Every pull request is looked at closely once in this time. */
   private static final Duration REST = Duration.ofMinutes(1);
@@ -44,17 +46,17 @@ class FleetBenchmark {
   @TempDir private static Path folder;
   @AutoClose private TestEnvironment env = new TestEnvironment();
   @AutoClose private final LargeFleet fleet = new LargeFleet(env.capi, env.workload);
+
+  /** Watches the policy: to ask for it ten times a second would slow down the operator alone. */
+  @AutoClose private SharedIndexInformer<ClusterPolicy> policies;
+
   private int failed;
 
   /** What a program needed until it had seen all clusters, and afterwards. */
   private record Figures(
       Duration seen, Duration processor, long peak, long threads, double atRest) {
     static Figures of(MeasuredProcess process, BooleanSupplier done) {
-      Awaitility.await()
-          .atMost(Duration.ofMinutes(5))
-          .pollInterval(Duration.ofMillis(100))
-          .until(() -> done.getAsBoolean() || !process.isRunning());
-      Duration seen = process.age();
+      Duration seen = timeUntil(process, done);
       Duration until = process.processorTime();
       // Those threads that only the start needed end first.
       process.runFor(REST.dividedBy(4));
@@ -88,10 +90,15 @@ class FleetBenchmark {
     fleet.createContents(PODS);
     fleet.startHeartbeats();
     env.management.apply(LargeFleet.POLICY);
+    policies = env.management.client().resources(ClusterPolicy.class).inAnyNamespace().inform();
     Figures last = null;
+    double ratio = 0;
     for (int size : SIZES) {
       fleet.grow(size);
-      print(informers(size).row(size, "client-go", ""));
+      ratio = compareStarts(size);
+      try (MeasuredProcess informers = informers(size)) {
+        print(Figures.of(informers, FleetBenchmark::isSynced).row(size, "client-go", ""));
+      }
       clearStatus();
       try (MeasuredProcess operator = MeasuredProcess.operator(folder, env)) {
         last = Figures.of(operator, () -> seen() == size);
@@ -107,6 +114,36 @@ class FleetBenchmark {
     print(whileOthersHang(SIZES.get(SIZES.size() - 1)));
     assertThat(last.peak()).as("MB").isLessThan(MeasuredProcess.LIMIT_MB);
     assertThat(last.threads()).isLessThan(200);
+    assertThat(ratio).as("start, against client-go").isLessThanOrEqualTo(1.5);
+  }
+
+  /** Starts both in turn, because the speed of a machine changes. Returns the median ratio. */
+  private double compareStarts(int size) throws IOException {
+    List<Double> ratios = new ArrayList<>();
+    for (int i = 0; i < STARTS; i++) {
+      long theirs;
+      try (MeasuredProcess informers = informers(size)) {
+        theirs = timeUntil(informers, FleetBenchmark::isSynced).toMillis();
+      }
+      clearStatus();
+      try (MeasuredProcess operator = MeasuredProcess.operator(folder, env)) {
+        long ours = timeUntil(operator, () -> seen() == size).toMillis();
+        ratios.add((double) ours / theirs);
+        print(
+            "%d clusters seen after %d ms, by client-go after %d ms".formatted(size, ours, theirs));
+      }
+    }
+    Collections.sort(ratios);
+    return ratios.get(STARTS / 2);
+  }
+
+  private static Duration timeUntil(MeasuredProcess process, BooleanSupplier done) {
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(5))
+        .pollInterval(Duration.ofMillis(50))
+        .failFast(() -> !process.isRunning())
+        .until(done::getAsBoolean);
+    return process.age();
   }
 
   private static void print(String row) {
@@ -130,15 +167,12 @@ class FleetBenchmark {
     }
   }
 
-  private Figures informers(int size) throws IOException {
+  private MeasuredProcess informers(int size) throws IOException {
     Path kubeconfig = Files.writeString(folder.resolve("workload"), env.workload.kubeconfig());
-    Path log = folder.resolve("informers.log");
     List<String> command = new ArrayList<>();
     command.add(ServerBinaries.folder("informers").resolve("informers").toString());
     command.addAll(Collections.nCopies(size, kubeconfig.toString()));
-    try (MeasuredProcess informers = MeasuredProcess.start(log, Map.of(), command)) {
-      return Figures.of(informers, () -> read(log).contains("synced"));
-    }
+    return MeasuredProcess.start(folder.resolve("informers.log"), Map.of(), command);
   }
 
   /** Lets one Machine after the other fail, each in another cluster. */
@@ -200,7 +234,8 @@ class FleetBenchmark {
   }
 
   private long seen() {
-    return env.readPolicy(DeployedManifests.NAMESPACE, "fleet").status().clusters().stream()
+    return policies.getStore().list().stream()
+        .flatMap(policy -> policy.status().clusters().stream())
         .filter(c -> c.state().equals("Healthy") || c.state().equals("Degraded"))
         .count();
   }
@@ -217,11 +252,12 @@ class FleetBenchmark {
               policy.setStatus(null);
               return policy;
             });
+    TestEnvironment.waiting().until(() -> seen() == 0);
   }
 
-  private static String read(Path file) {
+  private static boolean isSynced() {
     try {
-      return Files.readString(file);
+      return Files.readString(folder.resolve("informers.log")).contains("synced");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -9,6 +9,7 @@ import io.nephio.recovery.api.Remediation;
 import io.nephio.recovery.api.RemediationSpec;
 import io.nephio.recovery.clusters.ApiErrors;
 import io.nephio.recovery.facts.Cluster;
+import io.nephio.recovery.facts.Connectivity;
 import io.nephio.recovery.facts.Fleet;
 import io.nephio.recovery.facts.Policy;
 import io.nephio.recovery.judge.FailureHistory;
@@ -155,7 +156,11 @@ final class PolicyReconciliation {
             now);
     services.cordons().undo(own, ledger, now);
     Map<String, String> notRecorded = record(plan, packages, ledger, access);
-    if (access instanceof GitSessionProvider.Ready ready) {
+    // Only a cluster that has answered is recognized in a pull request.
+    boolean areAsked =
+        own.clusters().stream().noneMatch(c -> c.connectivity() instanceof Connectivity.NotTried);
+    if ((areAsked || services.fleet().isComplete())
+        && access instanceof GitSessionProvider.Ready ready) {
       closeAbandoned(ready.session(), own, all);
     }
     List<Condition> found = conditions.of(access, ledger, own, all);

@@ -48,7 +48,7 @@ final class ReconcileTrigger<P extends HasMetadata> implements AutoCloseable {
   }
 
   void trigger() {
-    if (!timer.isShutdown() && pending.compareAndSet(false, true)) {
+    if (pending.compareAndSet(false, true)) {
       long rest = minInterval.toNanos() - (System.nanoTime() - last);
       var unused =
           timer.schedule(this::run, Math.max(BURST_DELAY.toNanos(), rest), TimeUnit.NANOSECONDS);

@@ -48,7 +48,6 @@ public final class RecoveryOperator implements AutoCloseable {
   private final Connections connections;
   private final PullRequestTrigger pullRequestTrigger;
   private final WebhookHandler webhook;
-  private final RepositoryUpdates repositories;
   private final ServerClock clock;
   private final AbandonedRequests abandoned;
   private final PassMonitor monitor;
@@ -94,7 +93,7 @@ public final class RecoveryOperator implements AutoCloseable {
         new RemediationReconciler(
             new RemediationReconciliation(services, remediationEvents, election::isLeading),
             pullRequestTrigger.remediations()));
-    repositories =
+    RepositoryUpdates repositories =
         new RepositoryUpdates(
             services,
             new WebhookInstaller(settings.git().webhookUrl()),
@@ -233,7 +232,7 @@ public final class RecoveryOperator implements AutoCloseable {
     cleanup.shutdownNow();
     trigger.close();
     pullRequestTrigger.remediations().close();
-    repositories.close();
+    services.repositoryThread().shutdownNow();
     boolean led = election.stop();
     if (led) {
       services.histories().writeAll(clock.instant());

@@ -12,7 +12,6 @@ import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.lifecycle.StatusTransitions;
 import io.nephio.recovery.operator.WebhookHandler.Changed;
 import io.nephio.recovery.plan.PolicyAssignment;
-import io.nephio.recovery.pullrequests.BackgroundThread;
 import io.nephio.recovery.pullrequests.Dashboard;
 import io.nephio.recovery.pullrequests.GitSessionProvider;
 import io.nephio.recovery.pullrequests.TakenBackEdits;
@@ -26,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -37,9 +35,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the webhook and the dashboard of each repository up to date while this process leads. Works
- * in a thread of its own, so that no repair waits for it.
+ * in the background, so that no repair waits for it.
  */
-final class RepositoryUpdates implements AutoCloseable {
+final class RepositoryUpdates {
   private static final Logger LOG = LoggerFactory.getLogger(RepositoryUpdates.class);
   private static final Duration INTERVAL = Duration.ofSeconds(15);
 
@@ -50,7 +48,6 @@ final class RepositoryUpdates implements AutoCloseable {
   private final Map<String, Dashboard> dashboards = new ConcurrentHashMap<>();
   private final TakenBackEdits takenBackEdits = new TakenBackEdits();
   private final AtomicBoolean isAsked = new AtomicBoolean();
-  private final ScheduledExecutorService thread = BackgroundThread.scheduler("repositories");
 
   RepositoryUpdates(
       SharedServices services,
@@ -62,16 +59,18 @@ final class RepositoryUpdates implements AutoCloseable {
     this.webhooks = webhooks;
     this.leading = leading;
     var unused =
-        thread.scheduleWithFixedDelay(this::updateAll, 1, INTERVAL.toSeconds(), TimeUnit.SECONDS);
+        services
+            .repositoryThread()
+            .scheduleWithFixedDelay(this::updateAll, 1, INTERVAL.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Updates the repositories soon, because an issue or a pull request has changed. */
   void changed(Changed change) {
     Dashboard known = dashboards.get(change.repository());
-    if (known != null && change.number() > 0 && !thread.isShutdown()) {
+    if (known != null && change.number() > 0) {
       known.changed(change.number());
       if (isAsked.compareAndSet(false, true)) {
-        var unused = thread.schedule(this::updateAll, 1, TimeUnit.SECONDS);
+        var unused = services.repositoryThread().schedule(this::updateAll, 1, TimeUnit.SECONDS);
       }
     }
   }
@@ -177,10 +176,5 @@ final class RepositoryUpdates implements AutoCloseable {
       LOG.info("the rejection of {} no longer holds: a box was ticked", rejected.name());
       triggerPolicies.run();
     }
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

@@ -15,6 +15,7 @@ import io.nephio.recovery.judge.FindingsCache;
 import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.observe.live.FleetWatcher;
 import io.nephio.recovery.pullrequests.AbandonedPullRequests;
+import io.nephio.recovery.pullrequests.BackgroundThread;
 import io.nephio.recovery.pullrequests.GitSessionProvider;
 import io.nephio.recovery.pullrequests.LastWordsComments;
 import io.nephio.recovery.pullrequests.LastWordsReader;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * The services that both reconcilers use.
@@ -48,6 +50,7 @@ record SharedServices(
     FailureHistoryStore histories,
     ActionExecutors actions,
     AbandonedCordons cordons,
+    ScheduledExecutorService repositoryThread,
     AbandonedPullRequests pullRequests,
     ProgressComments progressComments,
     LastWordsComments lastWords,
@@ -71,6 +74,7 @@ record SharedServices(
         new SharedRead<>(() -> ClusterPolicies.read(management, settings.trustedNamespaces()));
     ClusterContexts contexts = new ClusterContexts(fleet, policies, clock);
     TargetClusters clusters = new TargetClusters(connections, clock);
+    ScheduledExecutorService repositoryThread = BackgroundThread.scheduler("repositories");
     return new SharedServices(
         management,
         clock,
@@ -82,7 +86,8 @@ record SharedServices(
         new FailureHistoryStore(management, settings.podNamespace()),
         new ActionExecutors(connections, clock, merged),
         new AbandonedCordons(connections),
-        new AbandonedPullRequests(),
+        repositoryThread,
+        new AbandonedPullRequests(repositoryThread),
         new ProgressComments(git),
         new LastWordsComments(git, entry -> lastWords(entry, contexts, clusters)),
         contexts,

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Closes open pull requests of ours that the ledger no longer stands for. Its entry may have been
@@ -23,9 +26,10 @@ import java.util.function.Supplier;
  * pull request could not be closed. Where a GitOps engine applies the package, a merge would act.
  */
 public final class AbandonedPullRequests {
+  private static final Logger LOG = LoggerFactory.getLogger(AbandonedPullRequests.class);
   private static final Duration INTERVAL = Duration.ofMinutes(5);
 
-  /** Limits the delay of one pass. */
+  /** Spreads out the requests for a fleet that has a repository for each cluster. */
   private static final int MAX_REPOSITORIES = 3;
 
   private static final String OVER =
@@ -33,6 +37,12 @@ public final class AbandonedPullRequests {
 
   private final Map<String, Instant> checked = new ConcurrentHashMap<>();
   private final UnansweredMerges merges = new UnansweredMerges();
+  private final Executor thread;
+
+  /** Works on this thread, so that no failure waits to be judged until Gitea has answered. */
+  public AbandonedPullRequests(Executor thread) {
+    this.thread = thread;
+  }
 
   /**
    * Identifies what is ours.
@@ -55,14 +65,19 @@ public final class AbandonedPullRequests {
       Own own,
       Instant now) {
     repositories.stream()
-        .distinct()
         .filter(repository -> claim(repository, now))
         .limit(MAX_REPOSITORIES)
-        .forEach(
-            repository -> {
-              close(session, repository, ledger, own);
-              merges.answer(session, repository, ledger, own, now);
-            });
+        .forEach(repository -> thread.execute(() -> check(session, repository, ledger, own, now)));
+  }
+
+  private void check(
+      GitSession session, String repository, Supplier<Ledger> ledger, Own own, Instant now) {
+    try {
+      close(session, repository, ledger, own);
+      merges.answer(session, repository, ledger, own, now);
+    } catch (RuntimeException e) {
+      LOG.warn("{} is not searched for abandoned pull requests: {}", repository, e.toString());
+    }
   }
 
   /** Returns whether this call is the one that checks the repository. Policies run in parallel. */

@@ -1,7 +1,7 @@
 package io.nephio.recovery.pullrequests;
 
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 
 /** Creates threads that keep no process alive. */
 public final class BackgroundThread {
@@ -13,8 +13,8 @@ public final class BackgroundThread {
     return thread;
   }
 
-  /** Creates a scheduler with one thread of this name. */
+  /** Creates a scheduler with one thread of this name. Once shut down, it ignores new tasks. */
   public static ScheduledExecutorService scheduler(String name) {
-    return Executors.newSingleThreadScheduledExecutor(task -> of(name, task));
+    return new ScheduledThreadPoolExecutor(1, task -> of(name, task), (task, closed) -> {});
   }
 }

@@ -41,7 +41,7 @@ final class CommentQueue implements AutoCloseable {
 
   /** Has the comment written soon if the entry is another one than before. Returns at once. */
   void put(String key, LedgerEntry entry) {
-    if (!entry.equals(waiting.put(key, entry)) && !thread.isShutdown()) {
+    if (!entry.equals(waiting.put(key, entry))) {
       thread.execute(this::writeAll);
     }
   }

@@ -429,7 +429,8 @@ class PullRequestLifeIT extends PullRequestEnvironment {
             moved ? "new" : MANAGEMENT,
             what.startsWith("left") ? Set.of(open.spec().cluster().kubeSystemUid()) : Set.of());
 
-    new AbandonedPullRequests().close(forge, List.of(repository), () -> known, own, NOW);
+    new AbandonedPullRequests(Runnable::run)
+        .close(forge, List.of(repository), () -> known, own, NOW);
 
     assertThat(pullRequest(open).at("/state").asText()).isEqualTo(state);
     assertThat(comments(open)).hasSize(state.equals("closed") ? 1 : 0);

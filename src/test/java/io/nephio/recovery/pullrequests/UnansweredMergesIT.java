@@ -40,7 +40,7 @@ class UnansweredMergesIT extends PullRequestEnvironment {
     }
     int before = comments(open).size();
 
-    var abandoned = new AbandonedPullRequests();
+    var abandoned = new AbandonedPullRequests(Runnable::run);
     var own = new AbandonedPullRequests.Own(MANAGEMENT, Set.of());
     for (int hour = 0; hour < 3; hour++) {
       Instant now = Instant.now().plusSeconds(hour * 3600L);

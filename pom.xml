@@ -669,6 +669,8 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
+              <!-- Two at a time would measure each other. -->
+              <forkCount>1</forkCount>
               <includes>
                 <include>**/*Benchmark.java</include>
               </includes>

@@ -19,9 +19,6 @@ public record MachineCreation(
     List<String> skippedChecks) {
   public static final String ALL_CHECKS = "All";
 
-  public static final MachineCreation POSSIBLE =
-      new MachineCreation(false, "", "", false, List.of());
-
   public MachineCreation {
     skippedChecks = List.copyOf(skippedChecks);
   }

@@ -22,8 +22,10 @@ import java.util.stream.Stream;
 /**
  * Reads Clusters and the objects around them from the management cluster, for any provider. Several
  * threads may read at the same time.
+ *
+ * @param objects spares sorting what an earlier reader has sorted
  */
-public final class ClusterApiReader {
+public record ClusterApiReader(ObjectSource source, ObjectsByCluster objects) {
   private static final String PORCH = "config.porch.kpt.dev";
   private static final GroupKind METAL3_REMEDIATION =
       new GroupKind(BareMetalHostReader.INFRASTRUCTURE_GROUP, "Metal3Remediation");
@@ -31,17 +33,8 @@ public final class ClusterApiReader {
   private static final List<String> OWNERS =
       List.of("MachineDeployment", "MachineSet", "MachinePool");
 
-  private final ObjectSource source;
-  private final ObjectsByCluster objects;
-
   public ClusterApiReader(ObjectSource source) {
     this(source, new ObjectsByCluster());
-  }
-
-  /** Creates a reader that sorts nothing that an earlier one has sorted. */
-  public ClusterApiReader(ObjectSource source, ObjectsByCluster objects) {
-    this.source = source;
-    this.objects = objects;
   }
 
   /** A value with its Cluster, for values that do not name their Cluster themselves. */

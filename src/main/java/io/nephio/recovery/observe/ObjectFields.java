@@ -75,12 +75,8 @@ final class ObjectFields {
   }
 
   static Optional<Integer> integer(Unstructured tree, String... path) {
-    return tree.string(path).flatMap(ObjectFields::parse);
-  }
-
-  private static Optional<Integer> parse(String text) {
     try {
-      return Optional.of(Integer.valueOf(text));
+      return tree.string(path).map(Integer::valueOf);
     } catch (NumberFormatException e) {
       return Optional.empty();
     }

@@ -139,7 +139,7 @@ class OrphanNodeRuleTest {
             false,
             false,
             List.of("a", "b"),
-            MachineCreation.POSSIBLE);
+            new MachineCreation(false, "", "", false, List.of()));
     ClusterSample cluster =
         with(left("a", ago("PT15H"), ""), left("b", ago("PT9H"), ""))
             .clusterApi(kubeadmControlPlane().owners(pool).clusterApi());

@@ -282,7 +282,7 @@ class SafetyRulesTest {
         paused,
         rolling,
         List.of(),
-        MachineCreation.POSSIBLE);
+        new MachineCreation(false, "", "", false, List.of()));
   }
 
   static Stream<Arguments> hands() {

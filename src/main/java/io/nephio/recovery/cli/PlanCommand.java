@@ -6,6 +6,7 @@ import io.nephio.recovery.facts.ClusterRef;
 import io.nephio.recovery.facts.Fleet;
 import io.nephio.recovery.facts.Policy;
 import io.nephio.recovery.judge.FailureHistory;
+import io.nephio.recovery.judge.FindingsCache;
 import io.nephio.recovery.observe.files.FleetFileReader;
 import io.nephio.recovery.observe.files.InputFiles;
 import io.nephio.recovery.observe.files.InputSnapshot;
@@ -202,6 +203,7 @@ final class PlanCommand extends TerminalCommand {
                   new ManifestLog(places, repositories::packages),
                   seen.policies(),
                   seenAt),
+              new FindingsCache(),
               now);
       plans.add(PolicyPlan.of(policy, plan, seen.ledger(), repositories));
     }

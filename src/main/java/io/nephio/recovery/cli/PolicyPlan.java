@@ -63,7 +63,14 @@ record PolicyPlan(Policy policy, Plan plan, List<ProposalDraft> drafts) {
         policy,
         PackageEditor.repeat(spec, place, repositories.packages(place)).orElse(Map.of()),
         new PullRequestContext(
-            ledger, repositories.references(place), Optional.empty(), Optional.empty()));
+            ledger,
+            repositories.references(place),
+            Optional.empty(),
+            "",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   private static RemediationSpec spec(

@@ -27,11 +27,7 @@ public final class Recovery {
   private Recovery() {}
 
   public static void main(String[] arguments) {
-    System.exit(run(arguments));
-  }
-
-  static int run(String... arguments) {
-    return run(System.out, System.err, arguments);
+    System.exit(run(System.out, System.err, arguments));
   }
 
   static int run(PrintStream out, PrintStream err, String... arguments) {

@@ -20,11 +20,6 @@ public record ActionExecutors(
     InstantSource clock,
     Function<LedgerEntry, Optional<String>> manifests) {
 
-  /** Creates executors that cannot read merged manifests. */
-  public ActionExecutors(Connections connections, InstantSource clock) {
-    this(connections, clock, entry -> Optional.empty());
-  }
-
   /** Empty for an action that this release does not carry out. */
   public Optional<ActionExecutor> of(RemediationSpec spec) {
     return find(spec).map(MergedAction::new);

@@ -15,7 +15,6 @@ import java.util.Optional;
  */
 public record MachineHealthCheck(
     ObjectRef ref,
-    String cluster,
     LabelMatcher selector,
     Optional<Duration> nodeStartupTimeout,
     List<Check> checks,

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
  * <p>A window whose time zone is not known never opens.
  */
 public record MaintenanceWindows(List<MaintenanceWindow> windows) {
-  public static final MaintenanceWindows ALWAYS = new MaintenanceWindows(List.of());
 
   /** Any window opens at least once in this many days, and may have opened the day before. */
   private static final int DAYS = 8;

@@ -1,10 +1,7 @@
 package io.nephio.recovery.judge;
 
-import io.nephio.recovery.api.ClusterPolicySpec;
-import io.nephio.recovery.facts.Cluster;
 import io.nephio.recovery.facts.Connectivity;
 import io.nephio.recovery.judge.FindingsCache.Part;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -28,14 +25,6 @@ public final class Judges {
         context.cluster().connectivity() instanceof Connectivity.Reached
             ? judge.judge(context)
             : List.of();
-  }
-
-  public static List<Finding> judge(Cluster cluster, ClusterPolicySpec policy, Instant now) {
-    return judge(new ClusterContext(cluster, policy, FailureHistory.EMPTY, now));
-  }
-
-  public static List<Finding> judge(ClusterContext context) {
-    return judge(context, new FindingsCache());
   }
 
   /**

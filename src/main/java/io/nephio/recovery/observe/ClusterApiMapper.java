@@ -180,7 +180,6 @@ public final class ClusterApiMapper {
         duration(checks, "nodeStartupTimeout").or(() -> Optional.of(Duration.ofMinutes(10)));
     return new MachineHealthCheck(
         ObjectFields.namespaced(tree),
-        spec.text("clusterName"),
         ObjectFields.selector(spec.tree("selector")),
         startup.filter(d -> !d.isZero()),
         Stream.of(

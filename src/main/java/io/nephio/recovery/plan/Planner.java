@@ -74,17 +74,7 @@ public final class Planner {
 
   public static Plan plan(
       Policy policy, Fleet fleet, Ledger ledger, FailureHistory history, Instant now) {
-    return plan(policy, fleet, ledger, history, PlanContext.NOTHING, now);
-  }
-
-  public static Plan plan(
-      Policy policy,
-      Fleet fleet,
-      Ledger ledger,
-      FailureHistory history,
-      PlanContext planContext,
-      Instant now) {
-    return plan(policy, fleet, ledger, history, planContext, new FindingsCache(), now);
+    return plan(policy, fleet, ledger, history, PlanContext.NOTHING, new FindingsCache(), now);
   }
 
   /**

@@ -2,7 +2,6 @@ package io.nephio.recovery.pullrequests;
 
 import io.nephio.recovery.api.ClusterPolicySpec;
 import io.nephio.recovery.api.Phase;
-import io.nephio.recovery.api.PolicyDuration;
 import io.nephio.recovery.api.RemediationStatus;
 import io.nephio.recovery.api.WellKnownNames;
 import io.nephio.recovery.facts.Policy;
@@ -151,11 +150,8 @@ record OpenPullRequest(GitSession session, LedgerEntry entry, PullRequest pr) {
             .map(RemediationStatus.Transition::at)
             .reduce((first, second) -> second)
             .orElse(entry.spec().proposedAt());
-    boolean due =
-        !review.remindAfter().isEmpty()
-            && !review.users().isEmpty()
-            && !now.isBefore(since.plus(new PolicyDuration(review.remindAfter()).duration()));
-    if (due) {
+    boolean due = review.reminder().filter(after -> !now.isBefore(since.plus(after))).isPresent();
+    if (due && !review.users().isEmpty()) {
       String text = reminder(review.users(), since, entry.spec().expiresAt());
       var unused = session.pulls().commentOnce(repository(), pr.number(), text, REMINDER);
     }

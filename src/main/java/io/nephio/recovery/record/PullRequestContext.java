@@ -45,27 +45,6 @@ public record PullRequestContext(
    */
   public record Engine(String name, String obstacle) {}
 
-  /** No earlier remediations, and nobody else works on the package. */
-  public static final PullRequestContext NONE =
-      new PullRequestContext(Ledger.empty(), Set.of(), Optional.empty(), Optional.empty());
-
-  /** Creates the context of a pull request whose merge would act. */
-  public PullRequestContext(
-      Ledger ledger,
-      Set<String> references,
-      Optional<List<RemediationSpec.Evidence>> evidence,
-      Optional<Engine> engine) {
-    this(
-        ledger,
-        references,
-        evidence,
-        "",
-        Optional.empty(),
-        engine,
-        Optional.empty(),
-        Optional.empty());
-  }
-
   public PullRequestContext withObstacle(Optional<Obstacle> now) {
     return new PullRequestContext(
         ledger, references, evidence, management, now, engine, change, elsewhere);

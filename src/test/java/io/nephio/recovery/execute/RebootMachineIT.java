@@ -70,7 +70,7 @@ class RebootMachineIT {
 
   private static ActionExecutor reboot(Connections connections) {
     RemediationSpec spec = LedgerEntries.worker(RemediationStatus.empty()).spec();
-    return new ActionExecutors(connections, () -> now)
+    return new ActionExecutors(connections, () -> now, merged -> Optional.empty())
         .of(
             LedgerEntries.spec(
                 Action.RebootMachine, spec.cluster(), spec.target(), spec.machine(), spec.owner()))

@@ -82,7 +82,7 @@ class ReplaceControlPlaneMachineIT {
                 "one-cp",
                 ""));
     entry = new LedgerEntry("one-" + name + "-1f2e3d4c", spec, RemediationStatus.empty());
-    assertThat(new ActionExecutors(connections, () -> NOW).of(spec))
+    assertThat(new ActionExecutors(connections, () -> NOW, merged -> Optional.empty()).of(spec))
         .map(action -> ((MergedAction) action).action())
         .containsInstanceOf(ReplaceControlPlaneMachine.class);
   }

@@ -71,7 +71,9 @@ class ReplaceMachineIT {
     TestNodes.put(server.client(), name, "Unknown", Instant.now().minusSeconds(600));
     connections = new Connections(operator);
     replace =
-        new ActionExecutors(connections, () -> NOW).of(spec(Action.ReplaceMachine)).orElseThrow();
+        new ActionExecutors(connections, () -> NOW, merged -> Optional.empty())
+            .of(spec(Action.ReplaceMachine))
+            .orElseThrow();
   }
 
   @AfterEach
@@ -162,7 +164,9 @@ class ReplaceMachineIT {
                 .withConfig(Config.fromKubeconfig(line.kubeconfig()))
                 .build();
         Connections cut = new Connections(over)) {
-      var act = new ActionExecutors(cut, () -> NOW).of(spec(Action.ReplaceMachine));
+      var act =
+          new ActionExecutors(cut, () -> NOW, merged -> Optional.empty())
+              .of(spec(Action.ReplaceMachine));
 
       assertThat(act.orElseThrow().act(entry(spec(Action.ReplaceMachine)), INTACT))
           .isInstanceOf(ActionOutcome.Unknown.class);

@@ -523,7 +523,9 @@ class WorkloadActionsIT {
   }
 
   private ActionExecutor action(LedgerEntry entry) {
-    return new ActionExecutors(connections, () -> NOW).of(entry.spec()).orElseThrow();
+    return new ActionExecutors(connections, () -> NOW, merged -> Optional.empty())
+        .of(entry.spec())
+        .orElseThrow();
   }
 
   private static LedgerEntry evicting(Pod... approved) {

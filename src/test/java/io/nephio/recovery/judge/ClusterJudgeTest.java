@@ -187,6 +187,6 @@ class ClusterJudgeTest {
   }
 
   private static List<Finding> judge(ClusterSample cluster) {
-    return Judges.judge(cluster.cluster(), ClusterPolicySpec.defaults(), NOW);
+    return TestFindings.of(cluster.cluster(), ClusterPolicySpec.defaults(), NOW);
   }
 }

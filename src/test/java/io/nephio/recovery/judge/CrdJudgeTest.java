@@ -102,7 +102,9 @@ class CrdJudgeTest {
   void onlyAClusterThatAnsweredLacksOne(ClusterSample cluster, String found) throws IOException {
     var seen = cluster.contents(contents().contents()).cluster();
     assertThat(
-            told(Judges.judge(new ClusterContext(seen, policy(), FailureHistory.EMPTY, NOW)), NOW))
+            told(
+                TestFindings.of(new ClusterContext(seen, policy(), FailureHistory.EMPTY, NOW)),
+                NOW))
         .isEqualTo(found);
   }
 
@@ -126,7 +128,7 @@ class CrdJudgeTest {
 
   private static List<Finding> judge(
       ClusterResourcesSample inside, FailureHistory history, Instant now) throws IOException {
-    return Judges.judge(
+    return TestFindings.of(
         new ClusterContext(
             cluster("c").contents(inside.contents()).cluster(), policy(), history, now));
   }

@@ -12,7 +12,7 @@ final class FindingText {
   private FindingText() {}
 
   static List<Finding> findings(ClusterSample cluster) {
-    return Judges.judge(cluster.cluster(), ClusterPolicySpec.defaults(), FleetSample.NOW);
+    return TestFindings.of(cluster.cluster(), ClusterPolicySpec.defaults(), FleetSample.NOW);
   }
 
   /**

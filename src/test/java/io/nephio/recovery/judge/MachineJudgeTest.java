@@ -121,12 +121,12 @@ class MachineJudgeTest {
             .connectivity(new Connectivity.Unreachable(ago("PT1M"), "timeout"))
             .cluster();
 
-    assertThat(Judges.judge(cluster, POLICY, NOW))
+    assertThat(TestFindings.of(cluster, POLICY, NOW))
         .extracting(Finding::reason)
         .containsExactly(Reason.ClusterUnreachable, Reason.MachineFailed);
   }
 
   private static List<Finding> judge(MachineSample machine) {
-    return Judges.judge(cluster("c").machines(machine).cluster(), POLICY, NOW);
+    return TestFindings.of(cluster("c").machines(machine).cluster(), POLICY, NOW);
   }
 }

@@ -176,6 +176,6 @@ class NodeCasesTest {
   }
 
   private static List<Finding> judge(Cluster cluster, FailureHistory history, Instant now) {
-    return Judges.judge(new ClusterContext(cluster, ClusterPolicySpec.defaults(), history, now));
+    return TestFindings.of(new ClusterContext(cluster, ClusterPolicySpec.defaults(), history, now));
   }
 }

@@ -147,7 +147,7 @@ class NodeJudgeTest {
             .nodes(silent("n1", ago("PT6M")))
             .cluster();
 
-    assertThat(Judges.judge(cluster, POLICY, NOW))
+    assertThat(TestFindings.of(cluster, POLICY, NOW))
         .singleElement()
         .satisfies(
             f ->
@@ -159,6 +159,6 @@ class NodeJudgeTest {
   }
 
   private static List<Finding> judge(ClusterSample cluster) {
-    return Judges.judge(cluster.cluster(), POLICY, NOW);
+    return TestFindings.of(cluster.cluster(), POLICY, NOW);
   }
 }

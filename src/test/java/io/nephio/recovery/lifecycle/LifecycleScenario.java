@@ -33,7 +33,7 @@ final class LifecycleScenario {
   static final Duration SNOOZE = Duration.ofHours(12);
   static final Duration VERIFY = Duration.ofMinutes(20);
   static final RemediationObservation.Pace PACE =
-      new RemediationObservation.Pace(POLL, SNOOZE, VERIFY, MaintenanceWindows.ALWAYS);
+      new RemediationObservation.Pace(POLL, SNOOZE, VERIFY, new MaintenanceWindows(List.of()));
 
   /** Opens every day from 5h to 6h after the proposal. */
   private static final RemediationObservation.Pace PACE_WITH_WINDOW =

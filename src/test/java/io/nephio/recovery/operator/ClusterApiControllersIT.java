@@ -172,7 +172,9 @@ class ClusterApiControllersIT {
     try (Connections connections = new Connections(env.management.client())) {
       cluster.breakEtcd(etcd);
       ActionExecutor replace =
-          new ActionExecutors(connections, InstantSource.system()).of(entry.spec()).orElseThrow();
+          new ActionExecutors(connections, InstantSource.system(), merged -> Optional.empty())
+              .of(entry.spec())
+              .orElseThrow();
       assertThat(replace.act(entry, Optional::empty)).isInstanceOf(ActionOutcome.Asked.class);
       TestEnvironment.waiting()
           .atMost(LONG)

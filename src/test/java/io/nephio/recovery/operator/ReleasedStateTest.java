@@ -43,7 +43,7 @@ class ReleasedStateTest {
           Duration.ofSeconds(1),
           Duration.ofHours(24),
           Duration.ofMinutes(20),
-          MaintenanceWindows.ALWAYS);
+          new MaintenanceWindows(List.of()));
 
   @TempDir Path folder;
 

@@ -149,7 +149,7 @@ class ApprovalPropertiesTest {
                 Duration.ofSeconds(15),
                 Duration.ofHours(1),
                 Duration.ofHours(1),
-                MaintenanceWindows.ALWAYS)),
+                new MaintenanceWindows(List.of()))),
         NOW);
   }
 

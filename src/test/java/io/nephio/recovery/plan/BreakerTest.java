@@ -13,7 +13,7 @@ import io.nephio.recovery.facts.Cluster;
 import io.nephio.recovery.facts.Machine;
 import io.nephio.recovery.judge.ClusterContext;
 import io.nephio.recovery.judge.FailureHistory;
-import io.nephio.recovery.judge.Judges;
+import io.nephio.recovery.judge.TestFindings;
 import io.nephio.recovery.repair.Breaker;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,12 +97,12 @@ class BreakerTest {
     ClusterContext context =
         new ClusterContext(cluster, TestPolicies.spec(""), FailureHistory.EMPTY, NOW);
 
-    assertThat(new Breakers(context, Judges.judge(context)).findOpen()).isEmpty();
+    assertThat(new Breakers(context, TestFindings.of(context)).findOpen()).isEmpty();
   }
 
   private static Breaker breaker(Cluster cluster, ClusterPolicySpec policy, Instant now) {
     ClusterContext context = new ClusterContext(cluster, policy, FailureHistory.EMPTY, now);
-    return new Breakers(context, Judges.judge(context)).cluster();
+    return new Breakers(context, TestFindings.of(context)).cluster();
   }
 
   private static Breaker breaker(String maxUnhealthy, int total, int failed, int deleting) {

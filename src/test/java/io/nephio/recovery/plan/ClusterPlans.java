@@ -5,6 +5,7 @@ import io.nephio.recovery.facts.Fleet;
 import io.nephio.recovery.facts.FleetSample;
 import io.nephio.recovery.facts.Policy;
 import io.nephio.recovery.judge.FailureHistory;
+import io.nephio.recovery.judge.FindingsCache;
 import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.packages.GitServerAddresses;
@@ -60,6 +61,7 @@ final class ClusterPlans {
         new Ledger(List.of(ledger)),
         FailureHistory.EMPTY,
         new PlanContext(operator, GitServerAddresses.UNKNOWN, packages, changes, List.of(known)),
+        new FindingsCache(),
         FleetSample.NOW);
   }
 

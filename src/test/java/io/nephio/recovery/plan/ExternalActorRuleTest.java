@@ -154,7 +154,6 @@ class ExternalActorRuleTest {
     MachineHealthCheck check =
         new MachineHealthCheck(
             new ObjectRef("cluster.x-k8s.io/v1beta1", "MachineHealthCheck", "default", "mhc", ""),
-            "c",
             new LabelMatcher(Map.of("pool", pool), List.of()),
             Optional.empty(),
             List.of(new MachineHealthCheck.Check(true, "Ready", checks, timeout)),
@@ -185,7 +184,6 @@ class ExternalActorRuleTest {
     MachineHealthCheck check =
         new MachineHealthCheck(
             new ObjectRef("cluster.x-k8s.io/v1beta1", "MachineHealthCheck", "default", "mhc", ""),
-            "c",
             new LabelMatcher(Map.of("pool", "a"), List.of()),
             Optional.ofNullable(startup),
             List.of(),

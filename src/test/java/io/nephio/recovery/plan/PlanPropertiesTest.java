@@ -15,6 +15,7 @@ import io.nephio.recovery.facts.Policy;
 import io.nephio.recovery.facts.Workload;
 import io.nephio.recovery.judge.ClusterContext;
 import io.nephio.recovery.judge.FailureHistory;
+import io.nephio.recovery.judge.FindingsCache;
 import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.packages.GitServerAddresses;
@@ -125,7 +126,13 @@ class PlanPropertiesTest {
             BreakingChangeTest.history("bad < good"),
             List.of());
     return Planner.plan(
-        POLICY, new Fleet(List.of(cluster)), ledger, FailureHistory.EMPTY, packages, NOW);
+        POLICY,
+        new Fleet(List.of(cluster)),
+        ledger,
+        FailureHistory.EMPTY,
+        packages,
+        new FindingsCache(),
+        NOW);
   }
 
   private static Cluster shuffled(Cluster cluster) {

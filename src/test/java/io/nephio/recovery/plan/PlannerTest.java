@@ -25,6 +25,7 @@ import io.nephio.recovery.facts.MachineSample;
 import io.nephio.recovery.facts.Node;
 import io.nephio.recovery.facts.Policy;
 import io.nephio.recovery.judge.FailureHistory;
+import io.nephio.recovery.judge.FindingsCache;
 import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.packages.GitServerAddresses;
@@ -245,7 +246,15 @@ class PlannerTest {
     Fleet fleet = new Fleet(List.of(cluster("d").machines(worker("m2").failed()).cluster()));
 
     assertThat(
-            Planner.plan(ours, fleet, ledger, FailureHistory.EMPTY, planContext, NOW).proposals())
+            Planner.plan(
+                    ours,
+                    fleet,
+                    ledger,
+                    FailureHistory.EMPTY,
+                    planContext,
+                    new FindingsCache(),
+                    NOW)
+                .proposals())
         .hasSize(proposed);
   }
 
@@ -285,7 +294,13 @@ class PlannerTest {
             ManifestHistory.NOTHING,
             List.of(policy));
     return Planner.plan(
-        policy, new Fleet(List.of(cluster)), Ledger.empty(), history, packages, now);
+        policy,
+        new Fleet(List.of(cluster)),
+        Ledger.empty(),
+        history,
+        packages,
+        new FindingsCache(),
+        now);
   }
 
   @ParameterizedTest

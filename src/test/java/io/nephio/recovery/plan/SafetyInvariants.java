@@ -12,7 +12,7 @@ import io.nephio.recovery.facts.ObjectRef;
 import io.nephio.recovery.facts.Pod;
 import io.nephio.recovery.judge.ClusterContext;
 import io.nephio.recovery.judge.ControlPlaneMember;
-import io.nephio.recovery.judge.Judges;
+import io.nephio.recovery.judge.TestFindings;
 import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.ledger.PlannedAction;
@@ -351,7 +351,7 @@ record SafetyInvariants(
                 .lastStorm(context.cluster().ref() + " ")
                 .filter(quiet::isBefore)
                 .isPresent()
-            || new Breakers(context, Judges.judge(context)).cluster().open();
+            || new Breakers(context, TestFindings.of(context)).cluster().open();
     check(!stormy || fresh().isEmpty(), "open breaker", plan);
   }
 

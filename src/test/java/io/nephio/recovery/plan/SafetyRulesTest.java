@@ -268,7 +268,6 @@ class SafetyRulesTest {
   private static MachineHealthCheck check(Status allowed, String status) {
     return new MachineHealthCheck(
         new ObjectRef("cluster.x-k8s.io/v1beta1", "MachineHealthCheck", "default", "mhc", ""),
-        "c",
         new LabelMatcher(Map.of("pool", "a"), List.of()),
         Optional.empty(),
         List.of(new MachineHealthCheck.Check(true, "Ready", status, Duration.ofMinutes(58))),

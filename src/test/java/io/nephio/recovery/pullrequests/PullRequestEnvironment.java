@@ -276,7 +276,7 @@ abstract class PullRequestEnvironment {
             Duration.ofSeconds(15),
             Duration.ofHours(1),
             Duration.ofHours(1),
-            MaintenanceWindows.ALWAYS));
+            new MaintenanceWindows(List.of())));
   }
 
   RemediationSpec restartSpec() {

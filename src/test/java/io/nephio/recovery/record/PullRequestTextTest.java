@@ -27,6 +27,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests commit message, title and body of each kind of proposal. */
 class PullRequestTextTest {
+  /** No earlier remediations, and nobody else works on the package. */
+  private static final PullRequestContext NONE =
+      context(Ledger.empty(), Set.of(), Optional.empty(), Optional.empty());
+
   /** What a reviewer reads, from the top to the fold. */
   private static final List<String> ORDER =
       List.of(
@@ -44,7 +48,7 @@ class PullRequestTextTest {
 
   static Stream<Arguments> kinds() {
     PullRequestContext again =
-        new PullRequestContext(
+        context(
             new Ledger(List.of(before(Phase.Failed, 40L), before(Phase.Succeeded, 41L))),
             Set.of(
                 "refs/heads/main",
@@ -58,29 +62,21 @@ class PullRequestTextTest {
             Optional.empty(),
             Optional.empty());
     return Stream.of(
-        Arguments.of("worker", PullRequestSpecs.worker(), PullRequestContext.NONE),
-        Arguments.of(
-            "worker-not-now",
-            PullRequestSpecs.worker(),
-            PullRequestContext.NONE.withObstacle(NOT_NOW)),
+        Arguments.of("worker", PullRequestSpecs.worker(), NONE),
+        Arguments.of("worker-not-now", PullRequestSpecs.worker(), NONE.withObstacle(NOT_NOW)),
         Arguments.of(
             "restart-not-now-by-an-engine",
             PullRequestSpecs.restart(PullRequestSpecs.EDIT),
             applied().withObstacle(NOT_NOW)),
-        Arguments.of("many-symptoms", PullRequestSpecs.manySymptoms(), PullRequestContext.NONE),
-        Arguments.of("control-plane", PullRequestSpecs.controlPlane(), PullRequestContext.NONE),
-        Arguments.of("reboot", PullRequestSpecs.reboot(), PullRequestContext.NONE),
-        Arguments.of(
-            "reboot-of-an-etcd", PullRequestSpecs.rebootOfAnEtcd(), PullRequestContext.NONE),
-        Arguments.of(
-            "reboot-of-the-only-member",
-            PullRequestSpecs.rebootOfTheOnlyMember(),
-            PullRequestContext.NONE),
-        Arguments.of("drain", PullRequestSpecs.drain(), PullRequestContext.NONE),
-        Arguments.of("pod", PullRequestSpecs.pod(), PullRequestContext.NONE),
-        Arguments.of("clean-up", PullRequestSpecs.cleanUp(), PullRequestContext.NONE),
-        Arguments.of(
-            "worker-with-data", PullRequestSpecs.workerWithData(), PullRequestContext.NONE),
+        Arguments.of("many-symptoms", PullRequestSpecs.manySymptoms(), NONE),
+        Arguments.of("control-plane", PullRequestSpecs.controlPlane(), NONE),
+        Arguments.of("reboot", PullRequestSpecs.reboot(), NONE),
+        Arguments.of("reboot-of-an-etcd", PullRequestSpecs.rebootOfAnEtcd(), NONE),
+        Arguments.of("reboot-of-the-only-member", PullRequestSpecs.rebootOfTheOnlyMember(), NONE),
+        Arguments.of("drain", PullRequestSpecs.drain(), NONE),
+        Arguments.of("pod", PullRequestSpecs.pod(), NONE),
+        Arguments.of("clean-up", PullRequestSpecs.cleanUp(), NONE),
+        Arguments.of("worker-with-data", PullRequestSpecs.workerWithData(), NONE),
         Arguments.of("restart-with-edit", PullRequestSpecs.restart(PullRequestSpecs.EDIT), again),
         Arguments.of(
             "restart-by-an-engine", PullRequestSpecs.restart(PullRequestSpecs.EDIT), applied()),
@@ -88,31 +84,26 @@ class PullRequestTextTest {
             "restart-by-an-engine-that-waits",
             PullRequestSpecs.restart(PullRequestSpecs.EDIT),
             applied("Progressing: Running health checks for revision main@sha1:1f2e")),
-        Arguments.of("revert", PullRequestSpecs.revert(), PullRequestContext.NONE),
-        Arguments.of(
-            "revert-of-its-source", PullRequestSpecs.revertOfSource(), PullRequestContext.NONE),
+        Arguments.of("revert", PullRequestSpecs.revert(), NONE),
+        Arguments.of("revert-of-its-source", PullRequestSpecs.revertOfSource(), NONE),
         Arguments.of(
             "revert-by-an-engine",
             PullRequestSpecs.revert(),
-            new PullRequestContext(
+            context(
                 Ledger.empty(), Set.of("refs/tags/core/v2"), Optional.empty(), applied().engine())),
         Arguments.of("crd-by-an-engine", PullRequestSpecs.crd(), applied()),
-        Arguments.of(
-            "restart-record-only", PullRequestSpecs.restart(null), PullRequestContext.NONE),
-        Arguments.of(
-            "restart-by-eviction", PullRequestSpecs.restartPods(), PullRequestContext.NONE),
-        Arguments.of(
-            "restart-of-a-member", PullRequestSpecs.restartMember(), PullRequestContext.NONE),
+        Arguments.of("restart-record-only", PullRequestSpecs.restart(null), NONE),
+        Arguments.of("restart-by-eviction", PullRequestSpecs.restartPods(), NONE),
+        Arguments.of("restart-of-a-member", PullRequestSpecs.restartMember(), NONE),
         Arguments.of("restart-out-of-memory", PullRequestSpecs.outOfMemory(), failed()),
-        Arguments.of(
-            "pod-out-of-memory", PullRequestSpecs.podOutOfMemory(), PullRequestContext.NONE),
-        Arguments.of("crd", PullRequestSpecs.crd(), PullRequestContext.NONE),
-        Arguments.of("hostile", PullRequestSpecs.hostile(), PullRequestContext.NONE));
+        Arguments.of("pod-out-of-memory", PullRequestSpecs.podOutOfMemory(), NONE),
+        Arguments.of("crd", PullRequestSpecs.crd(), NONE),
+        Arguments.of("hostile", PullRequestSpecs.hostile(), NONE));
   }
 
   /** A GitOps engine applies the package, so the merge itself is the repairion. */
   private static PullRequestContext applied(String... obstacle) {
-    return new PullRequestContext(
+    return context(
         Ledger.empty(),
         Set.of(),
         Optional.empty(),
@@ -121,9 +112,26 @@ class PullRequestTextTest {
                 "Flux's Kustomization flux-system/edge07", String.join("", obstacle))));
   }
 
+  /** Returns the context of a pull request whose merge would act. */
+  private static PullRequestContext context(
+      Ledger ledger,
+      Set<String> references,
+      Optional<List<RemediationSpec.Evidence>> evidence,
+      Optional<PullRequestContext.Engine> engine) {
+    return new PullRequestContext(
+        ledger,
+        references,
+        evidence,
+        "",
+        Optional.empty(),
+        engine,
+        Optional.empty(),
+        Optional.empty());
+  }
+
   /** The last restart of this workload did not help. */
   private static PullRequestContext failed() {
-    return new PullRequestContext(
+    return context(
         new Ledger(List.of(before(Phase.Succeeded, 40L), before(Phase.Failed, 41L))),
         Set.of(),
         Optional.empty(),
@@ -179,18 +187,14 @@ class PullRequestTextTest {
                 PullRequestSpecs.restart(PullRequestSpecs.EDIT),
                 TestPolicies.policy(
                     "maintenanceWindows: [{days: ['Sat'], start: '22:00', end: '06:00'}]"),
-                byEngine ? applied() : PullRequestContext.NONE))
+                byEngine ? applied() : NONE))
         .contains(text);
   }
 
   @Test
   void foreignTextIsNeitherMarkupNorAMention() {
     String body =
-        ProposalWriter.draft(
-                PullRequestSpecs.hostile(),
-                PullRequestSpecs.POLICY,
-                Map.of(),
-                PullRequestContext.NONE)
+        ProposalWriter.draft(PullRequestSpecs.hostile(), PullRequestSpecs.POLICY, Map.of(), NONE)
             .body();
     assertThat(body).doesNotContain(" <img", "@everyone", "http://", " **all", "# Merging", "#5");
     assertThat(body.lines().mapToInt(String::length).max().orElseThrow()).isLessThan(1000);
@@ -206,11 +210,7 @@ class PullRequestTextTest {
   })
   void aBodyThatAPersonEditedIsKnown(String before, String after, boolean untouched) {
     String body =
-        ProposalWriter.draft(
-                PullRequestSpecs.worker(),
-                PullRequestSpecs.POLICY,
-                Map.of(),
-                PullRequestContext.NONE)
+        ProposalWriter.draft(PullRequestSpecs.worker(), PullRequestSpecs.POLICY, Map.of(), NONE)
             .body();
     String edited = before.isEmpty() ? body : body.replace(before, after);
     assertThat(BodyChecksum.isUntouched(edited)).isEqualTo(untouched);
@@ -224,8 +224,7 @@ class PullRequestTextTest {
                 PullRequestSpecs.worker(),
                 PullRequestSpecs.POLICY,
                 Map.of(),
-                new PullRequestContext(
-                    Ledger.empty(), Set.of(), Optional.of(seen), Optional.empty()))
+                context(Ledger.empty(), Set.of(), Optional.of(seen), Optional.empty()))
             .body();
     assertThat(body).contains("- Node n: Ready=False, KubeletDown\n").doesNotContain("Lease");
   }

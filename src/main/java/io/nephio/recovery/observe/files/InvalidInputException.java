@@ -4,14 +4,7 @@ import java.util.List;
 
 /** Thrown if the input cannot be used. Has one line for people per problem. */
 public final class InvalidInputException extends RuntimeException {
-  private final List<String> problems;
-
   public InvalidInputException(List<String> problems) {
     super(String.join("\n", problems));
-    this.problems = List.copyOf(problems);
-  }
-
-  public List<String> problems() {
-    return problems;
   }
 }

@@ -478,7 +478,7 @@ class FleetFileReaderTest {
         catchThrowableOfType(
             InvalidInputException.class, () -> read(List.of(management), List.of()));
     assertThat(bad).isNotNull();
-    return bad.problems();
+    return String.valueOf(bad.getMessage()).lines().toList();
   }
 
   private InputSnapshot read(List<String> management, List<String> workloads) {

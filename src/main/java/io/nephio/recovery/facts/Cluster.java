@@ -76,4 +76,9 @@ public record Cluster(
   public Optional<Machine> machine(String uid) {
     return machines.stream().filter(m -> m.ref().uid().equals(uid)).findFirst();
   }
+
+  public Optional<Node> nodeOf(Machine machine) {
+    String name = machine.node().orElse(null);
+    return nodes.items().stream().filter(n -> n.ref().name().equals(name)).findFirst();
+  }
 }

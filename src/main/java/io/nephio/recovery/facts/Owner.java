@@ -7,6 +7,11 @@ public record Owner(String apiVersion, String kind, String namespace, String nam
     return new Owner(ref.apiVersion(), ref.kind(), String.valueOf(ref.namespace()), ref.name());
   }
 
+  /** Returns a reference without a uid, because an owner is known by its name. */
+  public ObjectRef ref() {
+    return new ObjectRef(apiVersion, kind, namespace, name, "");
+  }
+
   /** The API group of a custom resource has a dot, that of a built-in workload has none. */
   public boolean isCustomResource() {
     return apiVersion.contains(".");

@@ -48,6 +48,13 @@ public record Workload(
     return ref.kind().equals("StatefulSet");
   }
 
+  /** The rollout of a Deployment is complete when all pods of the newest revision are available. */
+  public boolean isRolling() {
+    return condition("Progressing")
+        .filter(c -> !c.reason().equals("NewReplicaSetAvailable"))
+        .isPresent();
+  }
+
   public Owner owner() {
     return Owner.of(ref);
   }

@@ -275,7 +275,7 @@ public final class ClusterContext {
 
   public Optional<ReplicaSet> replicaSet(Owner owner) {
     return owner.kind().equals("ReplicaSet")
-        ? replicaSets.find(owner.namespace() + "/" + owner.name())
+        ? replicaSets.find(key(owner.ref()))
         : Optional.empty();
   }
 
@@ -285,9 +285,7 @@ public final class ClusterContext {
   }
 
   public Optional<Job> job(Owner owner) {
-    return owner.kind().equals("Job")
-        ? jobs.find(owner.namespace() + "/" + owner.name())
-        : Optional.empty();
+    return owner.kind().equals("Job") ? jobs.find(key(owner.ref())) : Optional.empty();
   }
 
   /** Follows the controllers of a pod up to the topmost one that was read. */
@@ -300,7 +298,7 @@ public final class ClusterContext {
     String hash = "-" + pod.labels().get("pod-template-hash");
     if (!controller.kind().equals("ReplicaSet")
         || !controller.name().endsWith(hash)
-        || replicaSets.contains(controller.namespace() + "/" + controller.name())) {
+        || replicaSets.contains(key(controller.ref()))) {
       return Optional.empty();
     }
     String name = controller.name().substring(0, controller.name().length() - hash.length());

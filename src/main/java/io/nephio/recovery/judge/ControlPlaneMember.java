@@ -60,18 +60,15 @@ public record ControlPlaneMember(Machine machine, boolean nodeReady, boolean ext
   }
 
   private boolean hasRole(Cluster cluster, String role) {
+    String label = "node-role.kubernetes.io/" + role;
     return Machine.hasRancherRole(machine.labels(), role)
-        || cluster.nodes().items().stream()
-            .filter(n -> machine.node().filter(n.ref().name()::equals).isPresent())
-            .anyMatch(n -> n.labels().containsKey("node-role.kubernetes.io/" + role));
+        || cluster.nodeOf(machine).filter(n -> n.labels().containsKey(label)).isPresent();
   }
 
   /** Uses what the Machine reports about its Node if the Nodes were not read. */
   private static boolean isNodeReady(Cluster cluster, Machine machine) {
     if (cluster.hasReadNodes()) {
-      return cluster.nodes().items().stream()
-          .filter(n -> machine.node().filter(n.ref().name()::equals).isPresent())
-          .anyMatch(Node::isReady);
+      return cluster.nodeOf(machine).filter(Node::isReady).isPresent();
     }
     Optional<Condition> reported =
         machine.condition("NodeReady").or(() -> machine.condition("NodeHealthy"));

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Finds a Ready Node on which pods crash or do not start because of the Node: those of several
@@ -118,6 +117,8 @@ final class CrashingNode {
       return Optional.empty();
     }
     Instant since = witnesses.stream().map(Failure::since).min(Instant::compareTo).orElseThrow();
+    List<String> owners =
+        witnesses.stream().limit(SHOWN).map(f -> f.owner().ref().toString()).toList();
     return Optional.of(
         NodeJudge.finding(
             context,
@@ -129,16 +130,8 @@ final class CrashingNode {
             "pods of %d owners fail here and are ready on other Nodes: %s%s"
                 .formatted(
                     witnesses.size(),
-                    names(witnesses),
+                    String.join(", ", owners),
                     witnesses.size() > SHOWN ? " and others" : "")));
-  }
-
-  private static String names(List<Failure> witnesses) {
-    return witnesses.stream()
-        .limit(SHOWN)
-        .map(Failure::owner)
-        .map(o -> o.kind() + " " + o.namespace() + "/" + o.name())
-        .collect(Collectors.joining(", "));
   }
 
   private boolean isReadyElsewhere(Owner owner, String node) {

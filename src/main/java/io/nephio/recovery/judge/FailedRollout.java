@@ -19,8 +19,6 @@ import java.util.Set;
  * ready, and those of the revision before had.
  */
 public record FailedRollout(ReplicaSet newest, ReplicaSet before) {
-  /** The rollout of a Deployment is complete when all pods of the newest revision are available. */
-  private static final String COMPLETE = "NewReplicaSetAvailable";
 
   /**
    * A kubelet says within this time that a new pod is not ready yet. With the strategy Recreate,
@@ -81,10 +79,7 @@ public record FailedRollout(ReplicaSet newest, ReplicaSet before) {
     List<Pod> pods = pods(context, workload, newest);
     boolean incomplete =
         workload.ref().kind().equals("Deployment")
-            ? workload
-                .condition("Progressing")
-                .filter(c -> !c.reason().equals(COMPLETE))
-                .isPresent()
+            ? workload.isRolling()
             : pods.stream().noneMatch(p -> p.unreadySince().isAfter(p.created().plus(MOMENT)));
     return incomplete
         && !pods.isEmpty()

@@ -3,8 +3,6 @@ package io.nephio.recovery.judge;
 import io.nephio.recovery.facts.Cluster;
 import io.nephio.recovery.facts.Condition;
 import io.nephio.recovery.facts.Condition.Status;
-import io.nephio.recovery.facts.Connectivity;
-import io.nephio.recovery.facts.Listing;
 import io.nephio.recovery.facts.Machine;
 import java.time.Duration;
 import java.time.Instant;
@@ -157,8 +155,7 @@ final class MachineJudge implements Judge {
    * gone.
    */
   private static Optional<Finding> nodeMissing(ClusterContext context, Machine machine) {
-    if (!(context.cluster().connectivity() instanceof Connectivity.Reached)
-        || !(context.cluster().nodes() instanceof Listing.Read<?>)
+    if (!context.cluster().hasReadNodes()
         || machine.node().isEmpty()
         || context.node(machine.node().get()).isPresent()) {
       return Optional.empty();

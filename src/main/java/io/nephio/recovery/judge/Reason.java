@@ -68,4 +68,13 @@ public enum Reason {
   public boolean isPodFailure() {
     return failureClass.filter(FailureClass.Crash::equals).isPresent();
   }
+
+  public boolean isPodOrWorkloadFailure() {
+    return isPodFailure() || this == WorkloadStalled;
+  }
+
+  /** Returns whether the Node is Ready, but a bad place for its pods. */
+  public boolean isPressureOrNetwork() {
+    return this == NodePressure || this == NodeNetworkUnavailable;
+  }
 }

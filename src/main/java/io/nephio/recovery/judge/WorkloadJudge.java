@@ -105,14 +105,7 @@ final class WorkloadJudge implements Judge {
   private static Optional<Duration> longerDeadline(Workload workload, Duration timeout) {
     return workload
         .progressDeadline()
-        .filter(own -> isRolling(workload) && own.compareTo(timeout) > 0);
-  }
-
-  private static boolean isRolling(Workload workload) {
-    return workload
-        .condition("Progressing")
-        .filter(c -> !c.reason().equals("NewReplicaSetAvailable"))
-        .isPresent();
+        .filter(own -> workload.isRolling() && own.compareTo(timeout) > 0);
   }
 
   /** A startup probe gives a container all the time that it needs, unless it crashes meanwhile. */
@@ -128,7 +121,7 @@ final class WorkloadJudge implements Judge {
 
   private static Instant since(
       ClusterContext context, Workload workload, Optional<Condition> deadline, List<Pod> pods) {
-    if ((deadline.isPresent() || isRolling(workload)) && workload.lastProgress().isPresent()) {
+    if ((deadline.isPresent() || workload.isRolling()) && workload.lastProgress().isPresent()) {
       return workload.lastProgress().get();
     }
     Stream<Instant> unavailable =

@@ -11,6 +11,7 @@ import io.nephio.recovery.facts.Cluster;
 import io.nephio.recovery.facts.ClusterRef;
 import io.nephio.recovery.facts.Machine;
 import io.nephio.recovery.facts.ObjectRef;
+import io.nephio.recovery.facts.Owner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -274,6 +275,11 @@ public final class Ledger {
 
   public static ObjectRef target(RemediationSpec spec) {
     return ref(spec.target());
+  }
+
+  public static Optional<Owner> owner(RemediationSpec spec) {
+    return Optional.ofNullable(spec.owner())
+        .map(o -> new Owner(o.apiVersion(), o.kind(), String.valueOf(o.namespace()), o.name()));
   }
 
   /** Returns the object whose manifest a remediation changes or applies. */

@@ -52,7 +52,9 @@ final class Escalation {
           && finding.isDue(context.now())
           && owner.isPresent()) {
         for (String node : finding.nodes()) {
-          ownersByNode.computeIfAbsent(node, n -> new TreeSet<>()).add(text(owner.get()));
+          ownersByNode
+              .computeIfAbsent(node, n -> new TreeSet<>())
+              .add(owner.get().ref().toString());
         }
       }
     }
@@ -131,8 +133,7 @@ final class Escalation {
    * crash nowhere else.
    */
   private Optional<NextAction> node(Incident incident) {
-    if (incident.root().reason() == Reason.NodePressure
-        || incident.root().reason() == Reason.NodeNetworkUnavailable) {
+    if (incident.root().reason().isPressureOrNetwork()) {
       return Optional.of(new NextAction(Repairs.choose(context, incident), "the Node still fails"));
     }
     Set<String> nodes = nodes(incident);
@@ -170,9 +171,5 @@ final class Escalation {
         .filter(f -> !f.reason().isMachineFailure())
         .flatMap(f -> f.nodes().stream())
         .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private static String text(Owner owner) {
-    return owner.kind() + " " + owner.namespace() + "/" + owner.name();
   }
 }

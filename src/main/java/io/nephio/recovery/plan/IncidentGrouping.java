@@ -160,8 +160,7 @@ final class IncidentGrouping {
     if (ReplacedPods.areFoundBy(context, finding)) {
       return CLEAN_UP;
     }
-    if (finding.owner().isPresent()
-        && (finding.reason().isPodFailure() || finding.reason() == Reason.WorkloadStalled)) {
+    if (finding.owner().isPresent() && finding.reason().isPodOrWorkloadFailure()) {
       return network && CniPlugins.isCniPlugin(finding.owner().get())
           ? NETWORK
           : "owner " + finding.owner().get();
@@ -206,7 +205,7 @@ final class IncidentGrouping {
     if (ReplacedPods.areFoundBy(context, finding)) {
       return CLEAN_UP;
     }
-    if (finding.reason().isPodFailure() || finding.reason() == Reason.WorkloadStalled) {
+    if (finding.reason().isPodOrWorkloadFailure()) {
       return finding
           .owner()
           .map(o -> o.kind() + "/" + o.namespace() + "/" + o.name() + "@" + finding.revision())

@@ -113,13 +113,7 @@ record MassFailures(Policy policy, ClusterContext context, Breakers breakers) {
   }
 
   private ObjectRef object(Owner owner) {
-    return context
-        .machineOwner(owner)
-        .map(MachineOwner::ref)
-        .orElseGet(
-            () ->
-                new ObjectRef(
-                    owner.apiVersion(), owner.kind(), owner.namespace(), owner.name(), ""));
+    return context.machineOwner(owner).map(MachineOwner::ref).orElseGet(owner::ref);
   }
 
   private Decision mass(List<Incident> incidents, ObjectRef object, String text) {

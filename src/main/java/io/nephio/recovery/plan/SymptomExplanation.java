@@ -22,7 +22,7 @@ final class SymptomExplanation {
     this.root = incident.root();
     this.gate = incident.symptoms().stream().filter(f -> f.reason().gates()).findFirst();
     for (Finding finding : incident.findings()) {
-      if (!isPodOrWorkload(finding)) {
+      if (!finding.reason().isPodOrWorkloadFailure()) {
         finding.nodes().forEach(n -> nodes.merge(n, finding.since(), SymptomExplanation::earlier));
       }
     }
@@ -52,16 +52,18 @@ final class SymptomExplanation {
     if (root.reason().isPodFailure()) {
       return "left over as well";
     }
-    if (isPodOrWorkload(part) && !part.nodes().isEmpty() && !part.nodes().contains("")) {
+    if (part.reason().isPodOrWorkloadFailure()
+        && !part.nodes().isEmpty()
+        && !part.nodes().contains("")) {
       return "began after " + root.object() + " took the last pod of a workload with it";
     }
-    return isPodOrWorkload(part)
+    return part.reason().isPodOrWorkloadFailure()
         ? "has nowhere to run while " + root.object() + " fails"
         : "one of " + (incident.symptoms().size() + 1) + " together with " + root.object();
   }
 
   private Optional<String> explained(Finding part) {
-    if (isPodOrWorkload(part)) {
+    if (part.reason().isPodOrWorkloadFailure()) {
       return node(part).or(() -> owner(part));
     }
     if (part.reason() == Reason.NodeNetworkUnavailable
@@ -75,10 +77,6 @@ final class SymptomExplanation {
                 m.ref().equals(part.object())
                     || m.node().filter(part.nodes()::contains).isPresent())
         .map(m -> "the same as " + m.ref());
-  }
-
-  private static boolean isPodOrWorkload(Finding part) {
-    return part.reason().isPodFailure() || part.reason() == Reason.WorkloadStalled;
   }
 
   /** Names the failing Node that the symptom is on, and how long after the Node it began. */

@@ -105,9 +105,7 @@ final class SymptomGrouping {
 
   private void cause(String key, Finding finding) {
     if (finding.reason() != Reason.MachineDeletionStuck
-        && (finding.reason().isMachineFailure()
-            || finding.reason() == Reason.NodePressure
-            || finding.reason() == Reason.NodeNetworkUnavailable)) {
+        && (finding.reason().isMachineFailure() || finding.reason().isPressureOrNetwork())) {
       for (String node : finding.nodes()) {
         causes.putIfAbsent(node, key);
         causeGroups.add(key);
@@ -117,7 +115,7 @@ final class SymptomGrouping {
   }
 
   private Optional<String> explains(String group, Finding finding) {
-    boolean suffers = finding.reason().isPodFailure() || finding.reason() == Reason.WorkloadStalled;
+    boolean suffers = finding.reason().isPodOrWorkloadFailure();
     if (!suffers || finding.nodes().isEmpty() || causeGroups.contains(group)) {
       return Optional.empty();
     }

@@ -100,15 +100,11 @@ record PackageChangeReader(
     Owner workload = workload();
     return Stream.concat(
             Stream.of(workload), cluster.workload(workload).flatMap(Workload::controller).stream())
-        .map(o -> new ObjectRef(o.apiVersion(), o.kind(), o.namespace(), o.name(), ""));
+        .map(Owner::ref);
   }
 
   private Owner workload() {
-    RemediationSpec.Owner owner = entry.spec().owner();
-    return owner == null
-        ? Owner.of(Ledger.target(entry.spec()))
-        : new Owner(
-            owner.apiVersion(), owner.kind(), String.valueOf(owner.namespace()), owner.name());
+    return Ledger.owner(entry.spec()).orElseGet(() -> Owner.of(Ledger.target(entry.spec())));
   }
 
   /** Returns when the first pod was created of the revision that is not ready. */

@@ -5,11 +5,11 @@ import io.nephio.recovery.api.RemediationSpec;
 import io.nephio.recovery.api.RevertedCommit;
 import io.nephio.recovery.facts.ListText;
 import io.nephio.recovery.facts.ObjectRef;
+import io.nephio.recovery.facts.Owner;
 import io.nephio.recovery.facts.PodTemplate;
 import io.nephio.recovery.facts.Workload;
 import io.nephio.recovery.judge.ClusterContext;
 import io.nephio.recovery.judge.FailedRollout;
-import io.nephio.recovery.judge.Reason;
 import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.ledger.PlannedAction;
@@ -47,9 +47,7 @@ public record BreakingChange(ManifestHistory history, ClusterContext context, Le
    */
   public Optional<NextAction> action(Incident incident, Optional<LedgerEntry> open) {
     boolean isMerged = open.filter(e -> e.status().phase().isUnderWay()).isPresent();
-    return !isMerged
-            && (incident.root().reason().isPodFailure()
-                || incident.root().reason() == Reason.WorkloadStalled)
+    return !isMerged && incident.root().reason().isPodOrWorkloadFailure()
         ? incident
             .root()
             .owner()
@@ -91,11 +89,7 @@ public record BreakingChange(ManifestHistory history, ClusterContext context, Le
    * probe, a limit or a ConfigMap has changed. The commit must explain how the revisions differ.
    */
   private Optional<NextAction> byTime(Workload workload, FailedRollout failed) {
-    ObjectRef source =
-        workload
-            .controller()
-            .map(o -> new ObjectRef(o.apiVersion(), o.kind(), o.namespace(), o.name(), ""))
-            .orElse(workload.ref());
+    ObjectRef source = workload.controller().map(Owner::ref).orElse(workload.ref());
     Instant good = failed.before().created();
     Optional<List<ManifestChange>> known =
         history.latest(context.cluster(), source, change -> !change.isAfter(good));

@@ -64,9 +64,7 @@ record MachineTarget(RemediationSpec spec, Cluster cluster) implements TargetObj
     if (!cluster.hasReadNodes()) {
       return new Verdict.Unseen("the Nodes of " + cluster.ref() + " cannot be read");
     }
-    return cluster.nodes().items().stream()
-            .filter(Node::isReady)
-            .anyMatch(n -> machine.node().filter(n.ref().name()::equals).isPresent())
+    return cluster.nodeOf(machine).filter(Node::isReady).isPresent()
         ? new Verdict.Healthy()
         : new Verdict.Unseen("no Ready Node of " + machine.ref() + " is seen");
   }

@@ -22,8 +22,8 @@ public final class NetworkRule implements SafetyRule {
     return CniPlugins.withBrokenRevision(context)
         .map(
             o ->
-                "the newest revision of its agent, %s %s/%s, is ready on no Node, and a new Node would get it too: take that back"
-                    .formatted(o.kind(), o.namespace(), o.name()));
+                "the newest revision of its agent, %s, is ready on no Node, and a new Node would get it too: take that back"
+                    .formatted(o.ref()));
   }
 
   /**
@@ -42,7 +42,7 @@ public final class NetworkRule implements SafetyRule {
         agents.stream()
             .findFirst()
             .flatMap(context::topOwner)
-            .map(o -> ": its agent, " + o.kind() + " " + o.namespace() + "/" + o.name() + ", fails")
+            .map(o -> ": its agent, " + o.ref() + ", fails")
             .orElse("");
     if (nodes > 1 || agents.size() > 1) {
       return Optional.of(

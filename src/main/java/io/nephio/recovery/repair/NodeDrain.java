@@ -12,23 +12,19 @@ import io.nephio.recovery.facts.Pod;
 import io.nephio.recovery.facts.Workload;
 import io.nephio.recovery.judge.ClusterContext;
 import io.nephio.recovery.judge.NodeProblem;
-import io.nephio.recovery.judge.Reason;
 import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.ledger.PlannedAction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Cordons a Node and evicts its pods, if they may move and other Nodes can take them. */
 public final class NodeDrain implements Repair {
-  private static final Set<Reason> CURABLE =
-      Set.of(Reason.NodePressure, Reason.NodeNetworkUnavailable);
 
   @Override
   public Optional<PlannedAction> cure(ClusterContext context, Incident incident) {
     ObjectRef object = incident.root().object();
-    return CURABLE.contains(incident.root().reason()) && object.kind().equals("Node")
+    return incident.root().reason().isPressureOrNetwork() && object.kind().equals("Node")
         ? Optional.of(new PlannedAction(Action.DrainNode, object, Optional.empty()))
         : Optional.empty();
   }
@@ -53,8 +49,8 @@ public final class NodeDrain implements Repair {
         .flatMap(
             owner ->
                 Objection.never(
-                    "kubelets have evicted pods of %s %s/%s from several other Nodes, so it may put the next one under pressure: see what it uses, and limit that"
-                        .formatted(owner.kind(), owner.namespace(), owner.name())));
+                    "kubelets have evicted pods of %s from several other Nodes, so it may put the next one under pressure: see what it uses, and limit that"
+                        .formatted(owner.ref())));
   }
 
   private static long countEvictions(ClusterContext context, Owner owner, String drained) {

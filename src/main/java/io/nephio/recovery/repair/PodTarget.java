@@ -2,9 +2,9 @@ package io.nephio.recovery.repair;
 
 import io.nephio.recovery.api.RemediationSpec;
 import io.nephio.recovery.facts.Listing;
-import io.nephio.recovery.facts.Owner;
 import io.nephio.recovery.facts.Pod;
 import io.nephio.recovery.judge.ClusterContext;
+import io.nephio.recovery.ledger.Ledger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -37,11 +37,6 @@ record PodTarget(RemediationSpec spec, ClusterContext context) implements Target
     return left().findAny().isPresent() ? Optional.empty() : Optional.of(GONE);
   }
 
-  private Optional<Owner> owner() {
-    return Optional.ofNullable(spec.owner())
-        .map(o -> new Owner(o.apiVersion(), o.kind(), String.valueOf(o.namespace()), o.name()));
-  }
-
   @Override
   public Verdict health() {
     return left().anyMatch(Pod::isReady)
@@ -52,12 +47,15 @@ record PodTarget(RemediationSpec spec, ClusterContext context) implements Target
   @Override
   public Verdict healthAfter(Instant startedAt, boolean failing) {
     boolean replaced =
-        owner().stream()
+        Ledger.owner(spec).stream()
             .flatMap(o -> context.podsOf(o).stream())
             .filter(p -> !p.ref().uid().equals(spec.target().uid()))
             .anyMatch(p -> p.isReady() && !p.created().isBefore(startedAt));
     boolean complete =
-        owner().flatMap(context::workload).filter(w -> w.ready() >= w.desired()).isPresent();
+        Ledger.owner(spec)
+            .flatMap(context::workload)
+            .filter(w -> w.ready() >= w.desired())
+            .isPresent();
     return goneReason().isPresent() && (replaced || complete || !spec.pods().isEmpty())
         ? new Verdict.Healthy()
         : NOT_REPLACED;

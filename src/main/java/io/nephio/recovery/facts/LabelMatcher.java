@@ -1,5 +1,7 @@
 package io.nephio.recovery.facts;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import java.util.ArrayList;
@@ -24,16 +26,14 @@ public record LabelMatcher(Map<String, String> labels, List<Requirement> require
       return new LabelMatcher(Map.of(), List.of());
     }
     List<Requirement> requirements = new ArrayList<>();
-    List<LabelSelectorRequirement> expressions = orElse(selector.getMatchExpressions(), List.of());
+    List<LabelSelectorRequirement> expressions =
+        requireNonNullElse(selector.getMatchExpressions(), List.of());
     for (LabelSelectorRequirement one : expressions) {
       requirements.add(
-          new Requirement(one.getKey(), one.getOperator(), orElse(one.getValues(), List.of())));
+          new Requirement(
+              one.getKey(), one.getOperator(), requireNonNullElse(one.getValues(), List.of())));
     }
-    return new LabelMatcher(orElse(selector.getMatchLabels(), Map.of()), requirements);
-  }
-
-  private static <T> T orElse(@Nullable T value, T absent) {
-    return value == null ? absent : value;
+    return new LabelMatcher(requireNonNullElse(selector.getMatchLabels(), Map.of()), requirements);
   }
 
   /** An entry of {@code matchExpressions}. */

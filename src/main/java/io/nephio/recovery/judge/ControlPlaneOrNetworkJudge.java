@@ -1,6 +1,5 @@
 package io.nephio.recovery.judge;
 
-import io.nephio.recovery.facts.Condition;
 import io.nephio.recovery.facts.Lease;
 import io.nephio.recovery.facts.Machine;
 import io.nephio.recovery.facts.Node;
@@ -46,8 +45,7 @@ final class ControlPlaneOrNetworkJudge implements Judge {
   private static Optional<Finding> notReadyTogether(ClusterContext context, List<Node> nodes) {
     List<Instant> times =
         nodes.stream()
-            .flatMap(n -> n.ready().stream())
-            .filter(c -> c.status() != Condition.Status.True)
+            .flatMap(n -> n.notTrue("Ready"))
             .flatMap(c -> c.since().stream())
             .map(context::notAfterNow)
             .sorted()

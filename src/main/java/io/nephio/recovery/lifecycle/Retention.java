@@ -1,5 +1,6 @@
 package io.nephio.recovery.lifecycle;
 
+import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.ledger.LedgerEntry;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,9 +40,9 @@ public final class Retention {
   }
 
   private static boolean isForgettable(LedgerEntry entry, Instant now) {
-    Instant snoozed = entry.status().snoozedUntil();
+
     return !entry.phaseSince().plus(MIN_AGE).isAfter(now)
         && !entry.spec().expiresAt().isAfter(now)
-        && (snoozed == null || !snoozed.isAfter(now));
+        && !Ledger.snoozedUntil(entry).isAfter(now);
   }
 }

@@ -18,7 +18,6 @@ import io.nephio.recovery.repair.Repairs;
 import io.nephio.recovery.repair.WorkloadRestart;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses the next larger action when the last one did not help: delete the pod, restart the
@@ -111,11 +111,9 @@ final class Escalation {
 
   /** Returns the actions that have evidence, smallest first. */
   private List<NextAction> candidates(Incident incident, LedgerEntry last) {
-    List<NextAction> candidates = new ArrayList<>();
-    rollout(incident).ifPresent(candidates::add);
-    node(incident).ifPresent(candidates::add);
-    machine(incident, last).ifPresent(candidates::add);
-    return candidates;
+    return Stream.of(rollout(incident), node(incident), machine(incident, last))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /** Suggests restarting the rollout if the whole workload stalls, not just one pod. */

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 
 /** Explains why a finding counts as a symptom of an incident, in words that a person can check. */
 final class SymptomExplanation {
@@ -23,13 +24,12 @@ final class SymptomExplanation {
     this.gate = incident.symptoms().stream().filter(f -> f.reason().gates()).findFirst();
     for (Finding finding : incident.findings()) {
       if (!finding.reason().isPodOrWorkloadFailure()) {
-        finding.nodes().forEach(n -> nodes.merge(n, finding.since(), SymptomExplanation::earlier));
+        finding
+            .nodes()
+            .forEach(
+                n -> nodes.merge(n, finding.since(), BinaryOperator.minBy(Instant::compareTo)));
       }
     }
-  }
-
-  private static Instant earlier(Instant one, Instant other) {
-    return one.isBefore(other) ? one : other;
   }
 
   String because(Finding part) {

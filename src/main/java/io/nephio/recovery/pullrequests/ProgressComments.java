@@ -75,10 +75,7 @@ public final class ProgressComments implements AutoCloseable {
       return false;
     }
     written.put(
-        commit,
-        new Written(
-            result instanceof ApiResult.Ok<Long> ok ? Optional.of(ok.value()) : Optional.empty(),
-            text));
+        commit, new Written(result.map(Optional::of).orElse(refused -> Optional.empty()), text));
     return true;
   }
 

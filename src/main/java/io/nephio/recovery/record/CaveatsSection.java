@@ -5,6 +5,7 @@ import static io.nephio.recovery.facts.Markdown.sentence;
 
 import io.nephio.recovery.api.RemediationSpec;
 import io.nephio.recovery.api.RemediationSpec.Evidence;
+import io.nephio.recovery.facts.ListText;
 import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.repair.LocalData;
 import io.nephio.recovery.repair.Repairs;
@@ -54,11 +55,10 @@ final class CaveatsSection {
     if (killed.isEmpty() || !Repairs.of(spec).restartsContainers()) {
       return Optional.empty();
     }
-    String more = killed.size() > 1 ? " and " + (killed.size() - 1) + " more" : "";
+    String named = killed.stream().map(seen -> plain(seen.object())).collect(ListText.first(1));
     return Optional.of(
         "**It may not help:** "
-            + plain(killed.get(0).object())
-            + more
+            + named
             + " ended as OOMKilled, and the memory limit stays the same.");
   }
 }

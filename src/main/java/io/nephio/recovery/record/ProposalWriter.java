@@ -153,9 +153,7 @@ public final class ProposalWriter {
   /** Returns the evidence of an incident in the form of the record. */
   public static List<RemediationSpec.Evidence> evidence(Decision.Propose decision) {
     Stream<Evidence> failures =
-        Stream.concat(
-                Stream.of(decision.incident().root()), decision.incident().symptoms().stream())
-            .flatMap(f -> f.evidence().stream());
+        decision.incident().findings().stream().flatMap(f -> f.evidence().stream());
     return Stream.concat(
             LocalData.of(decision.incident().cluster(), decision.plannedAction()).stream(),
             failures)

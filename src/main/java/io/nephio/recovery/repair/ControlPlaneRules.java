@@ -182,9 +182,7 @@ public final class ControlPlaneRules implements SafetyRule {
     return context
         .cluster()
         .clusterApi()
-        .findControlPlane()
-        .flatMap(ControlPlane::initialized)
-        .or(() -> context.cluster().clusterApi().controlPlaneInitialized())
+        .initialized()
         .orElseGet(() -> members.stream().anyMatch(m -> m.machine().node().isPresent()));
   }
 }

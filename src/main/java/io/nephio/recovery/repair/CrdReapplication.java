@@ -50,10 +50,7 @@ final class CrdReapplication implements Repair {
           "it is being deleted and waits for its instances: if it were applied now, the new one"
               + " would be deleted with the old");
     }
-    boolean conflict =
-        crd.flatMap(c -> c.condition("NamesAccepted"))
-            .filter(c -> c.status() == Status.False)
-            .isPresent();
+    boolean conflict = crd.flatMap(c -> c.condition("NamesAccepted", Status.False)).isPresent();
     return conflict
         ? Objection.never(
             incident.root().message()

@@ -22,8 +22,7 @@ record CrdTarget(RemediationSpec spec, Cluster cluster) implements TargetObject 
     return cluster.contents().crds().items().stream()
             .filter(c -> c.ref().name().equals(spec.target().name()))
             .filter(c -> c.deletionRequested().isEmpty())
-            .flatMap(c -> c.condition("Established").stream())
-            .anyMatch(c -> c.status() == Condition.Status.True)
+            .anyMatch(c -> c.condition("Established", Condition.Status.True).isPresent())
         ? new Verdict.Healthy()
         : new Verdict.Unseen(spec.target().name() + " is not Established");
   }

@@ -43,8 +43,7 @@ final class MachineHealthCheckRule {
 
   private static Optional<Objection> pendingRemediation(
       ClusterContext context, Incident incident, Machine machine, MachineHealthCheck check) {
-    Optional<Condition> marked =
-        machine.condition("HealthCheckSucceeded").filter(c -> c.status() == Status.False);
+    Optional<Condition> marked = machine.condition("HealthCheckSucceeded", Status.False);
     Optional<Instant> when =
         marked.isPresent()
             ? Optional.of(marked.get().since().orElse(context.now()))

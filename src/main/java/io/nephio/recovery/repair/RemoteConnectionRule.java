@@ -1,7 +1,6 @@
 package io.nephio.recovery.repair;
 
 import io.nephio.recovery.facts.Condition;
-import io.nephio.recovery.facts.Condition.Status;
 import io.nephio.recovery.facts.Machine;
 import io.nephio.recovery.judge.ClusterContext;
 import io.nephio.recovery.judge.Unseen;
@@ -35,8 +34,10 @@ public final class RemoteConnectionRule implements SafetyRule {
 
   /** The Machine's own condition follows minutes after that of the Cluster. */
   private static Optional<Condition> failure(ClusterContext context, Machine machine) {
-    return Condition.find(context.cluster().clusterApi().conditions(), "RemoteConnectionProbe")
-        .filter(c -> c.status() == Status.False)
+    return context
+        .cluster()
+        .clusterApi()
+        .failedProbe()
         .or(() -> machine.condition("NodeHealthy").filter(c -> c.reason().equals(CONNECTION_DOWN)));
   }
 }

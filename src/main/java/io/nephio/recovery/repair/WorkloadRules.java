@@ -39,8 +39,7 @@ final class WorkloadRules implements SafetyRule {
     if (workload.onDelete()) {
       return Objection.never("its update strategy is OnDelete: a person has to delete its pods");
     }
-    Optional<Condition> refused =
-        workload.condition("ReplicaFailure").filter(c -> c.status() == Status.True);
+    Optional<Condition> refused = workload.condition("ReplicaFailure", Status.True);
     if (refused.isPresent()) {
       return Objection.never(
           "its pods are refused: " + refused.get().reason() + " " + refused.get().message());

@@ -132,6 +132,11 @@ public final class ClusterContext {
     return since.isAfter(now) ? uncachedNow() : since;
   }
 
+  /** Returns since when something fails; now, if that is not told or lies in the future. */
+  Instant since(Optional<Instant> told) {
+    return notAfterNow(told.orElseGet(this::uncachedNow));
+  }
+
   /** Returns whether this instant is over. */
   public boolean hasPassed(Instant instant) {
     boolean passed = !now.isBefore(instant);

@@ -84,8 +84,7 @@ final class ClusterJudge implements Judge {
 
   private static Finding unready(
       ClusterContext context, ObjectRef object, Optional<Condition> condition, String text) {
-    Instant since =
-        context.notAfterNow(condition.flatMap(Condition::since).orElseGet(context::uncachedNow));
+    Instant since = context.since(condition.flatMap(Condition::since));
     Optional<Instant> made = context.cluster().clusterApi().created();
     boolean first =
         made.isPresent()

@@ -66,8 +66,7 @@ final class ControlPlaneOrNetworkJudge implements Judge {
     }
     Instant since = times.get(start);
     String text = most + " of " + nodes.size() + " Nodes stopped being Ready within 5m";
-    return Optional.of(
-        finding(context, since, context.policy().nodeNotReadyThreshold().duration(), text));
+    return Optional.of(finding(context, since, text));
   }
 
   private static Optional<Finding> expiredLeases(ClusterContext context, List<Node> nodes) {
@@ -79,21 +78,15 @@ final class ControlPlaneOrNetworkJudge implements Judge {
       return Optional.empty();
     }
     String text = out.size() + " of " + all.size() + " Node Leases have expired";
-    return Optional.of(
-        finding(
-            context,
-            out.get(enough - 1),
-            context.policy().nodeNotReadyThreshold().duration(),
-            text));
+    return Optional.of(finding(context, out.get(enough - 1), text));
   }
 
-  private static Finding finding(
-      ClusterContext context, Instant since, Duration threshold, String text) {
+  private static Finding finding(ClusterContext context, Instant since, String text) {
     return context.finding(
         context.cluster().object(),
         Reason.ControlPlaneOrNetwork,
         since,
-        since.plus(threshold),
+        since.plus(context.policy().nodeNotReadyThreshold().duration()),
         List.of(new Evidence(context.cluster().object().toString(), text, "", Optional.of(since))),
         text + ": the control plane or the network, not the Nodes");
   }

@@ -64,11 +64,9 @@ final class CrdJudge implements Judge {
     if (bad.isEmpty() && crd.deletionRequested().isEmpty()) {
       return Optional.empty();
     }
-    Instant since =
-        context.notAfterNow(
-            crd.deletionRequested()
-                .or(() -> bad.stream().flatMap(c -> c.since().stream()).min(Instant::compareTo))
-                .orElseGet(context::uncachedNow));
+    Optional<Instant> firstBad =
+        bad.stream().flatMap(c -> c.since().stream()).min(Instant::compareTo);
+    Instant since = context.since(crd.deletionRequested().or(() -> firstBad));
     String text =
         crd.deletionRequested().isPresent()
             ? "is being deleted"

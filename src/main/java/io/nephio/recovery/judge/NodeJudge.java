@@ -62,7 +62,7 @@ final class NodeJudge implements Judge {
   }
 
   private static Finding notReady(ClusterContext context, Node node, Condition ready) {
-    Instant since = context.notAfterNow(ready.since().orElseGet(context::uncachedNow));
+    Instant since = context.since(ready.since());
     Optional<Instant> alive =
         ready.status() == Status.Unknown
             ? context
@@ -90,8 +90,10 @@ final class NodeJudge implements Judge {
   private static Finding unhealthy(
       ClusterContext context, Node node, Reason reason, List<NodeProblem> problems) {
     NodeProblem first =
-        Collections.min(problems, Comparator.comparing(p -> since(context, p).plus(p.threshold())));
-    Instant since = since(context, first);
+        Collections.min(
+            problems,
+            Comparator.comparing(p -> context.since(p.condition().since()).plus(p.threshold())));
+    Instant since = context.since(first.condition().since());
     return finding(
         context,
         node,
@@ -102,10 +104,6 @@ final class NodeJudge implements Judge {
         problems.stream()
             .map(p -> p.condition().type() + ": " + p.condition().text())
             .collect(Collectors.joining("; ")));
-  }
-
-  private static Instant since(ClusterContext context, NodeProblem problem) {
-    return context.notAfterNow(problem.condition().since().orElseGet(context::uncachedNow));
   }
 
   /** Creates a finding with every abnormal condition of the Node as evidence. */

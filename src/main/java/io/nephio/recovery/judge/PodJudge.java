@@ -3,7 +3,6 @@ package io.nephio.recovery.judge;
 import io.nephio.recovery.facts.Job;
 import io.nephio.recovery.facts.Owner;
 import io.nephio.recovery.facts.Pod;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,7 +45,7 @@ final class PodJudge implements Judge {
         failedByOwner.computeIfAbsent(owner, k -> new ArrayList<>()).add(pod);
       } else if (!pod.finished()) {
         ContainerFailure.of(context, pod)
-            .ifPresent(s -> findings.add(containerFailure(context, pod, s)));
+            .ifPresent(f -> findings.add(finding(context, pod, f.reason(), f.since(), f.text())));
       }
     }
     Stream.concat(failedByOwner.values().stream(), ReplacedPods.byOwner(context).stream())
@@ -70,13 +69,6 @@ final class PodJudge implements Judge {
         && pod.controller().isPresent();
   }
 
-  private static Finding containerFailure(
-      ClusterContext context, Pod pod, ContainerFailure failure) {
-    Instant since = context.notAfterNow(failure.since());
-    Duration threshold = context.policy().podCrashThreshold().duration();
-    return finding(context, pod, failure.reason(), since, threshold, failure.text());
-  }
-
   private static Optional<Finding> failed(ClusterContext context, List<Pod> pods) {
     Pod newest =
         pods.stream()
@@ -92,14 +84,7 @@ final class PodJudge implements Judge {
         "pod failed"
             + (why.isEmpty() ? "" : " (" + why + ")")
             + (pods.size() > 1 ? "; " + pods.size() + " failed pods of this owner" : "");
-    return Optional.of(
-        finding(
-            context,
-            newest,
-            Reason.PodFailed,
-            context.notAfterNow(newest.endedAt()),
-            context.policy().podCrashThreshold().duration(),
-            text));
+    return Optional.of(finding(context, newest, Reason.PodFailed, newest.endedAt(), text));
   }
 
   private static String exit(Pod pod) {
@@ -112,12 +97,9 @@ final class PodJudge implements Judge {
   }
 
   private static Finding finding(
-      ClusterContext context,
-      Pod pod,
-      Reason reason,
-      Instant since,
-      Duration threshold,
-      String message) {
+      ClusterContext context, Pod pod, Reason reason, Instant began, String message) {
+    Instant since = context.notAfterNow(began);
+    Instant due = since.plus(context.policy().podCrashThreshold().duration());
     List<Evidence> evidence =
         Stream.of(
                 ended(pod),
@@ -127,7 +109,7 @@ final class PodJudge implements Judge {
             .flatMap(seen -> seen)
             .toList();
     return context
-        .finding(pod.ref(), reason, since, since.plus(threshold), evidence, message)
+        .finding(pod.ref(), reason, since, due, evidence, message)
         .withOwner(
             pod.mirror() ? Optional.empty() : context.topOwner(pod),
             pod.revision(),

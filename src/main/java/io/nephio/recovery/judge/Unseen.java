@@ -4,10 +4,12 @@ import io.nephio.recovery.facts.Cluster;
 import io.nephio.recovery.facts.ClusterResources;
 import io.nephio.recovery.facts.Condition;
 import io.nephio.recovery.facts.Condition.Status;
+import io.nephio.recovery.facts.HasConditions;
 import io.nephio.recovery.facts.Listing;
 import io.nephio.recovery.facts.Node;
 import io.nephio.recovery.facts.ObjectRef;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,25 +48,25 @@ public final class Unseen {
 
   /** The Machines tell why. The control plane only counts them. */
   private static Optional<String> uninspected(ClusterContext context) {
-    return Stream.concat(
-            context.cluster().machines().stream()
-                .filter(m -> m.controlPlane() && m.node().isPresent() && !m.deleting())
-                .flatMap(
-                    m ->
-                        ControlPlaneMember.CONDITIONS.stream()
-                            .flatMap(type -> m.condition(type).stream())
-                            .filter(c -> isLost(context, c))
-                            .map(c -> text(m.ref(), c))),
-            context.cluster().clusterApi().findControlPlane().stream()
-                .flatMap(
-                    plane ->
-                        ControlPlaneJudge.OF_MEMBERS.stream()
-                            .flatMap(type -> plane.condition(type).stream())
-                            .filter(c -> isLost(context, c))
-                            .map(c -> text(plane.ref(), c))))
+    Stream<String> members =
+        context.cluster().machines().stream()
+            .filter(m -> m.controlPlane() && m.node().isPresent() && !m.deleting())
+            .flatMap(m -> lost(context, m.ref(), m, ControlPlaneMember.CONDITIONS));
+    Stream<String> plane =
+        context.cluster().clusterApi().findControlPlane().stream()
+            .flatMap(p -> lost(context, p.ref(), p, ControlPlaneJudge.OF_MEMBERS));
+    return Stream.concat(members, plane)
         .min(
             Comparator.comparing((String text) -> !text.contains(CERTIFICATE))
                 .thenComparing(String::length));
+  }
+
+  private static Stream<String> lost(
+      ClusterContext context, ObjectRef ref, HasConditions object, List<String> types) {
+    return types.stream()
+        .flatMap(type -> object.condition(type).stream())
+        .filter(c -> isLost(context, c))
+        .map(c -> text(ref, c));
   }
 
   /** A member that starts is unknown as well. */

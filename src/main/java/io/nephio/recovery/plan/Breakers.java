@@ -32,8 +32,8 @@ final class Breakers {
   private final Set<String> unhealthy;
   private final Breaker cluster;
   private final boolean networkDown;
-  private final Map<String, Breaker> owners = new TreeMap<>();
-  private final Map<String, Breaker> domains = new TreeMap<>();
+  private final Map<String, Breaker> openOwners = new TreeMap<>();
+  private final Map<String, Breaker> openDomains = new TreeMap<>();
 
   Breakers(ClusterContext context, Collection<Finding> findings) {
     this.context = context;
@@ -43,15 +43,18 @@ final class Breakers {
     // Quorum decides how many members of a control plane may fail.
     List<Machine> workers = machines.stream().filter(m -> !m.controlPlane()).toList();
     groupBy(workers, m -> m.owner().map(Breakers::name).orElse(""))
-        .forEach((k, v) -> owners.put(k, Breaker.of(count(v), v.size(), context.policy())));
+        .forEach((k, v) -> openOwners.put(k, Breaker.of(count(v), v.size(), context.policy())));
     groupBy(machines, this::domain)
         .forEach(
-            (k, v) -> domains.put(k, new Breaker(count(v), v.size(), Math.max(1, v.size() / 2))));
+            (k, v) ->
+                openDomains.put(k, new Breaker(count(v), v.size(), Math.max(1, v.size() / 2))));
     this.networkDown =
         findings.stream()
             .anyMatch(f -> f.reason() == Reason.ControlPlaneOrNetwork && f.isDue(context.now()));
-    owners.remove("");
-    domains.remove("");
+    openOwners.values().removeIf(b -> !b.open());
+    openDomains.values().removeIf(b -> !b.open());
+    openOwners.remove("");
+    openDomains.remove("");
   }
 
   private static Map<String, List<Machine>> groupBy(
@@ -127,21 +130,14 @@ final class Breakers {
       return Optional.of(new Part(cluster.text(), Optional.empty()));
     }
     String domain = domain(machine);
-    Optional<Breaker> inDomain = findOpen(domains, domain);
-    if (inDomain.isPresent()) {
-      String text = inDomain.get().text() + ", in failure domain " + domain;
+    Breaker inDomain = openDomains.get(domain);
+    if (inDomain != null) {
+      String text = inDomain.text() + ", in failure domain " + domain;
       return Optional.of(new Part(text, Optional.empty()));
     }
-    Optional<Owner> owner = machine.owner();
-    if (owner.isEmpty()) {
-      return Optional.empty();
-    }
-    String name = name(owner.get());
-    return findOpen(owners, name).map(b -> new Part(b.text() + ", of " + name, owner));
-  }
-
-  private static Optional<Breaker> findOpen(Map<String, Breaker> breakers, String part) {
-    return Optional.ofNullable(breakers.get(part)).filter(Breaker::open);
+    String owner = machine.owner().map(Breakers::name).orElse("");
+    return Optional.ofNullable(openOwners.get(owner))
+        .map(b -> new Part(b.text() + ", of " + owner, machine.owner()));
   }
 
   /**
@@ -172,15 +168,9 @@ final class Breakers {
     if (cluster.open() || networkDown) {
       open.add(key(""));
     }
-    owners.forEach((n, b) -> addIfOpen(b, key(n), open));
-    domains.forEach((n, b) -> addIfOpen(b, key("domain " + n), open));
+    openOwners.keySet().forEach(name -> open.add(key(name)));
+    openDomains.keySet().forEach(name -> open.add(key("domain " + name)));
     return open;
-  }
-
-  private static void addIfOpen(Breaker breaker, String key, Set<String> open) {
-    if (breaker.open()) {
-      open.add(key);
-    }
   }
 
   private String key(String part) {

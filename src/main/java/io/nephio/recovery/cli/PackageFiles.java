@@ -15,18 +15,11 @@ import org.eclipse.jgit.ignore.IgnoreNode;
  * Finds the files that kpt reads in a package: YAML and JSON, also of its subpackages, except what
  * the {@code .krmignore} of each package names.
  */
-final class PackageFiles {
+record PackageFiles(Path root, Map<Path, IgnoreNode> ignored) {
   private static final List<String> ENDINGS = List.of(".yaml", ".yml", ".json");
 
-  private final Path root;
-  private final Map<Path, IgnoreNode> ignored = new HashMap<>();
-
-  private PackageFiles(Path root) {
-    this.root = root;
-  }
-
   static List<Path> of(Path root) throws IOException {
-    PackageFiles files = new PackageFiles(root);
+    PackageFiles files = new PackageFiles(root, new HashMap<>());
     List<Path> found = new ArrayList<>();
     try (Stream<Path> tree = Files.walk(root)) {
       for (Path file : tree.sorted().toList()) {

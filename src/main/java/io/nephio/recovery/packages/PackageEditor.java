@@ -31,18 +31,10 @@ import org.jspecify.annotations.Nullable;
  * digest covers only one YAML document, because other documents of the same file may change, or be
  * edited by another remediation, during the review.
  */
-public final class PackageEditor {
+public record PackageEditor(PackageTree packages, PackageLocation.At place) {
   static final int MAX_LISTED = 3;
   private static final Pattern KUSTOMIZE_NAMESPACE =
       Pattern.compile("(?m)^namespace: *[\"']?([a-z0-9-]+)");
-
-  private final PackageTree packages;
-  private final PackageLocation.At place;
-
-  private PackageEditor(PackageTree packages, PackageLocation.At place) {
-    this.packages = packages;
-    this.place = place;
-  }
 
   /**
    * Returns the edit for an action that needs one.

@@ -12,19 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Lists what else decides how the pods of a manifest behave: the ConfigMaps that they use, and the
  * configuration that Nephio's operators put into them.
  */
-final class ReferencedObjects {
+record ReferencedObjects(@Nullable String namespace, List<ObjectRef> found) {
   private static final Set<String> CONFIG_MAPS =
       Set.of("configMap", "configMapRef", "configMapKeyRef");
 
-  private final List<ObjectRef> found = new ArrayList<>();
-  private final @Nullable String namespace;
-
-  private ReferencedObjects(@Nullable String namespace) {
-    this.namespace = namespace;
-  }
-
   static List<ObjectRef> of(ObjectRef object, Map<?, ?> manifest) {
-    ReferencedObjects objects = new ReferencedObjects(object.namespace());
+    ReferencedObjects objects = new ReferencedObjects(object.namespace(), new ArrayList<>());
     Unstructured spec = new Unstructured(manifest).tree("spec");
     objects.collect("", spec.tree("template", "spec").fields());
     spec.list("parametersRefs")

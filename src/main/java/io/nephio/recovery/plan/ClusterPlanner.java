@@ -26,26 +26,12 @@ import java.util.stream.Collectors;
  * <p>Open remediations come first, then mass failures. Only one control-plane member is replaced at
  * a time.
  */
-final class ClusterPlanner {
-  private final Ledger ledger;
-  private final ClusterContext context;
-  private final MassFailures massFailures;
-  private final IncidentPlanner incidentPlanner;
-  private final OpenRemediations open;
-  private final Map<String, Verdict> verdicts = new HashMap<>();
-
-  ClusterPlanner(
-      Ledger ledger,
-      ClusterContext context,
-      MassFailures massFailures,
-      IncidentPlanner incidentPlanner,
-      OpenRemediations open) {
-    this.ledger = ledger;
-    this.context = context;
-    this.massFailures = massFailures;
-    this.incidentPlanner = incidentPlanner;
-    this.open = open;
-  }
+record ClusterPlanner(
+    Ledger ledger,
+    ClusterContext context,
+    MassFailures massFailures,
+    IncidentPlanner incidentPlanner,
+    OpenRemediations open) {
 
   /**
    * The plan for one cluster.
@@ -57,24 +43,27 @@ final class ClusterPlanner {
   }
 
   Result plan(List<Incident> incidents) {
+    Map<String, Verdict> verdicts = new HashMap<>();
     open.entries().forEach(e -> open.settled(e).ifPresent(v -> verdicts.put(e.name(), v)));
     List<Decision> decided = new ArrayList<>();
     List<Incident> undecided = new ArrayList<>();
     for (Incident incident : incidents) {
       open.of(incident)
           .ifPresentOrElse(
-              entry -> decided.add(review(incident, entry)), () -> undecided.add(incident));
+              entry -> decided.add(review(incident, entry, verdicts)),
+              () -> undecided.add(incident));
     }
     decided.addAll(massFailures.takeOut(undecided, incidents));
     undecided.sort(Comparator.comparing(this::isLivingMember));
     for (Incident incident : undecided) {
-      decided.add(decide(incident, decided));
+      decided.add(decide(incident, decided, verdicts));
     }
     for (LedgerEntry entry : open.entries()) {
       verdicts.computeIfAbsent(entry.name(), n -> open.withoutIncident(entry, decided));
     }
     ExecutionOrder order =
-        new ExecutionOrder(context.cluster(), ledger, context.policy().maxInFlight(), stuck());
+        new ExecutionOrder(
+            context.cluster(), ledger, context.policy().maxInFlight(), stuck(verdicts));
     for (LedgerEntry entry : open.entries()) {
       verdicts.computeIfPresent(entry.name(), (n, verdict) -> order.apply(entry, verdict));
     }
@@ -82,7 +71,7 @@ final class ClusterPlanner {
   }
 
   /** Returns the names of what ends only when the dead control plane is back. */
-  private Set<String> stuck() {
+  private Set<String> stuck(Map<String, Verdict> verdicts) {
     return SilentControlPlane.isProven(context)
         ? open.entries().stream()
             .filter(
@@ -103,7 +92,7 @@ final class ClusterPlanner {
         .isPresent();
   }
 
-  private Decision review(Incident incident, LedgerEntry entry) {
+  private Decision review(Incident incident, LedgerEntry entry, Map<String, Verdict> verdicts) {
     boolean settled = verdicts.containsKey(entry.name());
     Phase phase = entry.status().phase();
     if (phase.inFlight() && (settled || phase != Phase.Executing)) {
@@ -125,7 +114,8 @@ final class ClusterPlanner {
         : decision;
   }
 
-  private Decision decide(Incident incident, List<Decision> decided) {
+  private Decision decide(
+      Incident incident, List<Decision> decided, Map<String, Verdict> verdicts) {
     Decision decision = incidentPlanner.decide(incident);
     if (!(decision instanceof Decision.Propose)) {
       return decision;

@@ -29,27 +29,23 @@ import java.util.stream.Stream;
  * The open remediations that a policy has in one cluster: which incident each belongs to, and what
  * the state of its target alone says about it.
  */
-final class OpenRemediations {
-  private final Policy policy;
-  private final ClusterContext context;
-  private final Collection<Finding> findings;
-  private final List<LedgerEntry> entries;
+record OpenRemediations(
+    Policy policy,
+    ClusterContext context,
+    Collection<Finding> findings,
+    List<LedgerEntry> entries) {
 
   OpenRemediations(
       Policy policy, Ledger ledger, ClusterContext context, Collection<Finding> findings) {
-    this.policy = policy;
-    this.context = context;
-    this.findings = findings;
-    this.entries =
+    this(
+        policy,
+        context,
+        findings,
         ledger.entries().stream()
             .filter(e -> e.status().phase().open() && e.isRecognized())
             .filter(e -> Ledger.cluster(e.spec()).equals(context.cluster().ref()))
             .filter(e -> e.isOf(policy))
-            .toList();
-  }
-
-  List<LedgerEntry> entries() {
-    return entries;
+            .toList());
   }
 
   /** Returns the remediation that is open for this failure or for a symptom of the same object. */

@@ -46,7 +46,8 @@ record HeadReview(
       return review;
     }
     RemoteRepository repository = session.repository(proposal.repository());
-    return ProposalReview.of(session, entry, pr, content, pr.headSha())
+    return new ProposalReview(session, entry, pr)
+        .of(content, pr.headSha())
         .then(record -> review.with(record, entry.spec(), repository))
         .orElse(unread -> review.with(PreflightStatus.NOT_REVIEWED));
   }

@@ -26,7 +26,8 @@ record MergedPullRequest(GitSession session, LedgerEntry entry, PullRequest pr) 
       return new ApiResult.Unreachable<>("the Git server does not tell when it was merged");
     }
     ApiResult<Content> content = new ProposedChange(session, entry.proposal()).content(pr);
-    return ProposalReview.of(session, entry, pr, content, commit)
+    return new ProposalReview(session, entry, pr)
+        .of(content, commit)
         .then(
             review ->
                 standing(review)

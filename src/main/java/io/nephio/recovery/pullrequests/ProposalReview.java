@@ -10,8 +10,7 @@ import io.nephio.recovery.pullrequests.ProposedChange.Content;
 import io.nephio.recovery.record.RecordReview;
 
 /** Compares a commit with the proposal, before the merge and after it. */
-final class ProposalReview {
-  private ProposalReview() {}
+record ProposalReview(GitSession session, LedgerEntry entry, PullRequest pr) {
 
   /**
    * Reviews the base branch, the record and the edited file.
@@ -19,12 +18,7 @@ final class ProposalReview {
    * @param content what the pull request holds
    * @param commit head of the open pull request, or its merge commit
    */
-  static ApiResult<RecordReview> of(
-      GitSession session,
-      LedgerEntry entry,
-      PullRequest pr,
-      ApiResult<Content> content,
-      String commit) {
+  ApiResult<RecordReview> of(ApiResult<Content> content, String commit) {
     Proposal proposal = entry.proposal();
     if (!pr.baseBranch().equals(proposal.base())) {
       return new ApiResult.Ok<>(
@@ -37,20 +31,14 @@ final class ProposalReview {
                 ? new ApiResult.Ok<>(
                     new RecordReview.Edited("the commit", proposal.commit(), pr.headSha()))
                 : GitSession.read(
-                    repository.fetchCommit(commit),
-                    fetched -> of(entry, pr, repository, commit, found)));
+                    repository.fetchCommit(commit), fetched -> of(repository, commit, found)));
   }
 
-  private static RecordReview of(
-      LedgerEntry entry,
-      PullRequest pr,
-      RemoteRepository repository,
-      String commit,
-      Content content) {
+  private RecordReview of(RemoteRepository repository, String commit, Content content) {
     RecordReview review = RecordReview.of(entry, file -> repository.read(commit, file));
     return review instanceof RecordReview.Confirmed
             && content != Content.UNTOUCHED
-            && !changesNothingElse(entry, pr, repository)
+            && !changesNothingElse(repository)
         ? new RecordReview.Edited("the file beside the edit", "as in " + pr.baseBranch(), "another")
         : review;
   }
@@ -60,8 +48,7 @@ final class ProposalReview {
    * merge base, because later changes on the base branch do not count. That base is the head itself
    * if people marked the merge after Gitea had found it in the base branch.
    */
-  private static boolean changesNothingElse(
-      LedgerEntry entry, PullRequest pr, RemoteRepository repository) {
+  private boolean changesNothingElse(RemoteRepository repository) {
     boolean isKnown = !pr.mergeBase().isEmpty() && !pr.mergeBase().equals(pr.headSha());
     String before = isKnown ? pr.mergeBase() : entry.proposal().commit();
     return PackageEditor.keepsOtherDocuments(

@@ -1,5 +1,7 @@
 package io.nephio.recovery.execute;
 
+import static io.fabric8.kubernetes.client.utils.KubernetesResourceUtil.getOrCreateAnnotations;
+
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -8,7 +10,6 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nephio.recovery.api.WellKnownNames;
 import io.nephio.recovery.clusters.ApiErrors;
 import io.nephio.recovery.ledger.LedgerEntry;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -74,8 +75,7 @@ record Cordon(KubernetesClient workload, String node) {
   }
 
   static boolean isMarked(Node node, String remediation) {
-    Map<String, String> annotations = node.getMetadata().getAnnotations();
-    return annotations != null && remediation.equals(annotations.get(WellKnownNames.CORDONED_BY));
+    return remediation.equals(getOrCreateAnnotations(node).get(WellKnownNames.CORDONED_BY));
   }
 
   /** Detects a manual uncordon: {@code kubectl uncordon} keeps the annotations. */

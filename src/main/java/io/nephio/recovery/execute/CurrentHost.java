@@ -1,5 +1,7 @@
 package io.nephio.recovery.execute;
 
+import static io.fabric8.kubernetes.client.utils.KubernetesResourceUtil.getOrCreateAnnotations;
+
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -99,8 +101,7 @@ record CurrentHost(GenericKubernetesResource object, BareMetalHost host) {
 
   /** Returns when the operator has withdrawn its request, if it has. */
   Optional<Instant> withdrawn() {
-    return Optional.ofNullable(object.getMetadata().getAnnotations())
-        .map(annotations -> annotations.get(WellKnownNames.REBOOT_WITHDRAWN))
+    return Optional.ofNullable(getOrCreateAnnotations(object).get(WellKnownNames.REBOOT_WITHDRAWN))
         .flatMap(Unstructured::time);
   }
 

@@ -1,5 +1,8 @@
 package io.nephio.recovery.execute;
 
+import static io.fabric8.kubernetes.client.utils.KubernetesResourceUtil.getOrCreateAnnotations;
+import static io.fabric8.kubernetes.client.utils.KubernetesResourceUtil.getOrCreateLabels;
+
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -88,15 +91,11 @@ record CurrentMachine(GenericKubernetesResource object) {
   }
 
   Optional<String> label(String key) {
-    return value(object.getMetadata().getLabels(), key);
+    return Optional.ofNullable(getOrCreateLabels(object).get(key));
   }
 
   Optional<String> annotation(String key) {
-    return value(object.getMetadata().getAnnotations(), key);
-  }
-
-  private static Optional<String> value(Map<String, String> map, String key) {
-    return map == null ? Optional.empty() : Optional.ofNullable(map.get(key));
+    return Optional.ofNullable(getOrCreateAnnotations(object).get(key));
   }
 
   /**

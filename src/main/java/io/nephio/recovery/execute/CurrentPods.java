@@ -1,5 +1,7 @@
 package io.nephio.recovery.execute;
 
+import static io.fabric8.kubernetes.client.utils.KubernetesResourceUtil.getOrCreateAnnotations;
+
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nephio.recovery.facts.ObjectRef;
@@ -7,7 +9,6 @@ import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.lifecycle.ExecutionProgress;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -70,8 +71,7 @@ record CurrentPods(String remediation, int recorded, List<Pod> named, List<Pod> 
   }
 
   private Optional<String> mark(Pod pod) {
-    Map<String, String> annotations = pod.getMetadata().getAnnotations();
-    return Optional.ofNullable(annotations)
+    return Optional.of(getOrCreateAnnotations(pod))
         .filter(a -> remediation.equals(a.get(RestartRollout.RESTARTED_BY)))
         .map(a -> a.getOrDefault(READY_BEFORE, ""));
   }

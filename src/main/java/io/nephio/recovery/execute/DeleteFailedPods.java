@@ -2,10 +2,9 @@ package io.nephio.recovery.execute;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.nephio.recovery.api.RemediationSpec.PodRef;
+import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.lifecycle.ExecutionProgress;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -16,10 +15,7 @@ record DeleteFailedPods(TargetClusters clusters) implements TargetAction {
 
   @Override
   public ExecutionProgress progress(KubernetesClient client, LedgerEntry entry) {
-    return progress(left(client, entry), entry);
-  }
-
-  private static ExecutionProgress progress(List<Pod> left, LedgerEntry entry) {
+    List<Pod> left = left(client, entry);
     if (left.isEmpty()) {
       return new ExecutionProgress.Happened();
     }
@@ -29,17 +25,10 @@ record DeleteFailedPods(TargetClusters clusters) implements TargetAction {
   }
 
   private static List<Pod> left(KubernetesClient client, LedgerEntry entry) {
-    List<Pod> left = new ArrayList<>();
-    for (PodRef named : entry.spec().pods()) {
-      Pod found = client.pods().inNamespace(named.namespace()).withName(named.name()).get();
-      if (found != null
-          && found.getMetadata().getUid().equals(named.uid())
-          && !found.isMarkedForDeletion()
-          && "Failed".equals(found.getStatus().getPhase())) {
-        left.add(found);
-      }
-    }
-    return left;
+    return Ledger.pods(entry.spec()).stream()
+        .flatMap(named -> DeletePod.find(client, named).stream())
+        .filter(pod -> "Failed".equals(pod.getStatus().getPhase()))
+        .toList();
   }
 
   @Override

@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nephio.recovery.api.WellKnownNames;
 import io.nephio.recovery.clusters.ApiErrors;
+import io.nephio.recovery.facts.ObjectRef;
+import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.lifecycle.ExecutionProgress;
 import java.time.Instant;
@@ -29,27 +31,21 @@ record DeletePod(TargetClusters clusters) implements TargetAction {
 
   @Override
   public ExecutionProgress progress(KubernetesClient client, LedgerEntry entry) {
-    return pod(client, entry)
+    return find(client, Ledger.target(entry.spec()))
         .<ExecutionProgress>map(p -> new ExecutionProgress.NotStarted())
         .orElseGet(ExecutionProgress.Happened::new);
   }
 
   /** Returns the pod with the uid of the record, unless it is being deleted. */
-  private static Optional<Pod> pod(KubernetesClient client, LedgerEntry entry) {
-    Pod found =
-        client
-            .pods()
-            .inNamespace(entry.spec().target().namespace())
-            .withName(entry.spec().target().name())
-            .get();
+  static Optional<Pod> find(KubernetesClient client, ObjectRef named) {
+    Pod found = client.pods().inNamespace(named.namespace()).withName(named.name()).get();
     return Optional.ofNullable(found)
-        .filter(p -> p.getMetadata().getUid().equals(entry.spec().target().uid()))
-        .filter(p -> !p.isMarkedForDeletion());
+        .filter(p -> p.getMetadata().getUid().equals(named.uid()) && !p.isMarkedForDeletion());
   }
 
   @Override
   public ActionOutcome act(KubernetesClient client, LedgerEntry entry, Fence fence) {
-    Optional<Pod> pod = pod(client, entry);
+    Optional<Pod> pod = find(client, Ledger.target(entry.spec()));
     if (pod.isEmpty()) {
       return new ActionOutcome.Safe("the pod is gone");
     }

@@ -1,5 +1,7 @@
 package io.nephio.recovery.execute;
 
+import static io.fabric8.kubernetes.client.utils.KubernetesResourceUtil.getOrCreateAnnotations;
+
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
@@ -12,7 +14,6 @@ import io.nephio.recovery.facts.ObjectRef;
 import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.lifecycle.ExecutionProgress;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -24,9 +25,7 @@ record MarkingPatch(PatchContext context, String annotation) {
 
   /** Checks the field manager too, because anybody can copy an annotation. */
   boolean isOn(HasMetadata object, String remediation) {
-    Map<String, String> annotations = object.getMetadata().getAnnotations();
-    return annotations != null
-        && remediation.equals(annotations.get(annotation))
+    return remediation.equals(getOrCreateAnnotations(object).get(annotation))
         && object.getMetadata().getManagedFields().stream().anyMatch(this::isByIt);
   }
 

@@ -1,5 +1,7 @@
 package io.nephio.recovery.execute;
 
+import static io.fabric8.kubernetes.client.utils.KubernetesResourceUtil.getOrCreateAnnotations;
+
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -25,10 +27,7 @@ record NodePods(KubernetesClient workload, String node) {
         .list()
         .getItems()
         .stream()
-        .filter(
-            p ->
-                p.getMetadata().getAnnotations() == null
-                    || !p.getMetadata().getAnnotations().containsKey(WellKnownNames.MIRROR_POD))
+        .filter(p -> !getOrCreateAnnotations(p).containsKey(WellKnownNames.MIRROR_POD))
         .filter(p -> controller(p).filter(c -> c.getKind().equals("DaemonSet")).isEmpty())
         .toList();
   }

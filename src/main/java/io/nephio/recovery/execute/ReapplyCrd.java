@@ -1,5 +1,7 @@
 package io.nephio.recovery.execute;
 
+import static io.fabric8.kubernetes.client.utils.KubernetesResourceUtil.getOrCreateAnnotations;
+
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -8,9 +10,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.lifecycle.ExecutionProgress;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -122,12 +122,7 @@ record ReapplyCrd(TargetClusters clusters, Function<LedgerEntry, Optional<String
   /** Binds the change to the version that was read, if the definition exists. */
   private static CustomResourceDefinition marked(
       CustomResourceDefinition merged, Optional<CustomResourceDefinition> now, LedgerEntry entry) {
-    Map<String, String> annotations = new HashMap<>();
-    if (merged.getMetadata().getAnnotations() != null) {
-      annotations.putAll(merged.getMetadata().getAnnotations());
-    }
-    annotations.put(REAPPLIED_BY, entry.name());
-    merged.getMetadata().setAnnotations(annotations);
+    getOrCreateAnnotations(merged).put(REAPPLIED_BY, entry.name());
     merged.setStatus(null);
     now.ifPresent(
         crd -> {

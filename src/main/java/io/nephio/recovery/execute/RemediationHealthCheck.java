@@ -33,17 +33,13 @@ record RemediationHealthCheck(
 
   /** Does nothing if it exists already. */
   void create() {
+    GenericKubernetesResource check = object();
+    Map<String, String> label = Map.of(WellKnownNames.APPROVED_LABEL, remediation);
+    check.setAdditionalProperty(
+        "spec",
+        RemediationRequest.healthCheck(version.healthChecks().getVersion(), cluster, label));
     try {
-      resource(
-              new GenericKubernetesResourceBuilder(object())
-                  .addToAdditionalProperties(
-                      "spec",
-                      RemediationRequest.healthCheck(
-                          version.healthChecks().getVersion(),
-                          cluster,
-                          Map.of(WellKnownNames.APPROVED_LABEL, remediation)))
-                  .build())
-          .create();
+      resource(check).create();
     } catch (KubernetesClientException e) {
       if (e.getCode() != ApiErrorOutcome.CONFLICT) {
         throw e;

@@ -1,5 +1,7 @@
 package io.nephio.recovery.execute;
 
+import static io.fabric8.kubernetes.client.utils.KubernetesResourceUtil.getOrCreateAnnotations;
+
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -60,10 +62,7 @@ record RevertManifest(TargetClusters clusters, Function<LedgerEntry, Optional<St
   /** Changes only the version of the object that was read. */
   private static List<Map<String, Object>> patch(
       GenericKubernetesResource read, GenericKubernetesResource merged, String remediation) {
-    Map<String, String> annotations = new HashMap<>();
-    if (read.getMetadata().getAnnotations() != null) {
-      annotations.putAll(read.getMetadata().getAnnotations());
-    }
+    Map<String, String> annotations = new HashMap<>(getOrCreateAnnotations(read));
     annotations.put(REVERTED_BY, remediation);
     List<Map<String, Object>> patch =
         new ArrayList<>(

@@ -1,11 +1,14 @@
 package io.nephio.recovery.gitops;
 
 import io.fabric8.kubernetes.api.model.APIGroup;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.nephio.recovery.api.Action;
 import io.nephio.recovery.api.RemediationSpec;
 import io.nephio.recovery.api.RemediationStatus.Approval;
 import io.nephio.recovery.api.RemediationStatus.Proposal;
+import io.nephio.recovery.api.WellKnownNames;
 import io.nephio.recovery.clusters.ApiErrors;
 import io.nephio.recovery.execute.TargetCluster;
 import io.nephio.recovery.execute.TargetClusters;
@@ -81,7 +84,7 @@ public record GitOpsEngines(
         return new SyncState.NoEngine();
       }
       SyncState applied = new SyncState.Applied(appliers.get(0).name());
-      if (entry.status().approval() != null && ChangeInCluster.isSeen(client, entry.spec())) {
+      if (entry.status().approval() != null && showsChange(client, entry.spec())) {
         return applied;
       }
       for (SyncObject applier : appliers) {
@@ -111,6 +114,27 @@ public record GitOpsEngines(
   private static List<SyncObject> syncObjects(KubernetesClient client, SyncQuery query) {
     GitOpsEngine.Kinds served = new ServedObjects(client);
     return ALL.stream().flatMap(p -> p.engine().syncObjects(served, query).stream()).toList();
+  }
+
+  /**
+   * Returns whether the merged change shows in the cluster. An engine reports an error as long as
+   * any of its objects has one, even if it has applied the change.
+   */
+  private static boolean showsChange(KubernetesClient client, RemediationSpec spec) {
+    RemediationSpec.Target target = spec.target();
+    var kind = client.genericKubernetesResources(target.apiVersion(), target.kind());
+    GenericKubernetesResource object =
+        target.namespace() == null
+            ? kind.withName(target.name()).get()
+            : kind.inNamespace(target.namespace()).withName(target.name()).get();
+    return object != null
+        && (spec.action() == Action.ReapplyCrd
+            || spec.proposedAt().toString().equals(restartedAt(object)));
+  }
+
+  private static String restartedAt(GenericKubernetesResource workload) {
+    return GitOpsEngine.text(
+        workload, "spec", "template", "metadata", "annotations", WellKnownNames.RESTARTED_AT);
   }
 
   /** Needs no Git server for the merge commit itself. */

@@ -59,7 +59,7 @@ public final class FleetFileReader {
     requireKnownClusters(management, sources);
     Ledger ledger = LedgerFileReader.ledger(management.objects(), problems);
     if (!problems.isEmpty()) {
-      throw new InvalidInputException(RepeatedLines.joined(problems));
+      throw new InvalidInputException(joinRepeated(problems));
     }
     Fleet fleet = fleet(management, workloads);
     ObservationTime ofManagement = ObservationTime.of(management.objects(), now);
@@ -82,6 +82,21 @@ public final class FleetFileReader {
   private ParsedObjects collectProblems(ParsedObjects read) {
     problems.addAll(read.problems());
     return read;
+  }
+
+  /** Joins lines that differ only in the document or line they are about. */
+  private static List<String> joinRepeated(List<String> lines) {
+    Map<String, List<String>> alike = new LinkedHashMap<>();
+    for (String line : lines) {
+      String about = line.replaceFirst(", (document|line) [0-9]+", "");
+      alike.computeIfAbsent(about, a -> new ArrayList<>()).add(line);
+    }
+    return alike.values().stream()
+        .map(
+            same ->
+                same.get(0)
+                    + (same.size() == 1 ? "" : " (and " + (same.size() - 1) + " more like it)"))
+        .toList();
   }
 
   /**

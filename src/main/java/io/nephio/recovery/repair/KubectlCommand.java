@@ -6,11 +6,11 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import io.nephio.recovery.facts.ObjectRef;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * A call of kubectl by which a person does without a merge what the operator does after one. Each
@@ -44,15 +44,12 @@ public record KubectlCommand(boolean management, List<String> arguments, String 
     int slash = object.apiVersion().indexOf('/');
     String group = slash < 0 ? "" : "." + object.apiVersion().substring(0, slash);
     String resource = object.kind().toLowerCase(Locale.ROOT) + group + "/" + object.name();
-    return new KubectlCommand(
-        false,
-        Stream.of(
-                Stream.of(verb, resource),
-                Stream.ofNullable(object.namespace()).map(n -> "--namespace=" + n),
-                Stream.of(flags))
-            .flatMap(s -> s)
-            .toList(),
-        "");
+    List<String> arguments = new ArrayList<>(List.of(verb, resource));
+    if (object.namespace() != null) {
+      arguments.add("--namespace=" + object.namespace());
+    }
+    arguments.addAll(List.of(flags));
+    return new KubectlCommand(false, arguments, "");
   }
 
   /** Merges these fields into an object. Without any, it only compares the uid. */

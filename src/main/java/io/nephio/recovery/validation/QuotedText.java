@@ -5,6 +5,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats text from other sources for messages: on one line and truncated. */
@@ -46,23 +48,22 @@ final class QuotedText {
   /** Writes a value as it can stand in YAML, a text with quotes only where it needs them. */
   static String shown(@Nullable Object value) {
     if (value instanceof List<?> list) {
-      StringBuilder items = new StringBuilder("[");
-      for (Object item : list) {
-        items.append(items.length() == 1 ? "" : ", ").append(shown(item));
-      }
-      return items.length() > MAX_FLOW ? "[…]" : items.append(']').toString();
+      return flow("[", list.stream().map(QuotedText::shown), "]");
     }
     if (value instanceof Map<?, ?> map) {
-      StringBuilder entries = new StringBuilder("{");
-      for (Map.Entry<?, ?> entry : map.entrySet()) {
-        entries.append(entries.length() == 1 ? "" : ", ");
-        entries.append(shown(entry.getKey())).append(": ").append(shown(entry.getValue()));
-      }
-      return entries.length() > MAX_FLOW ? "{…}" : entries.append('}').toString();
+      return flow(
+          "{",
+          map.entrySet().stream().map(e -> shown(e.getKey()) + ": " + shown(e.getValue())),
+          "}");
     }
     return value instanceof String text && !isPlain(text)
         ? "'" + truncated(text) + "'"
         : truncated(value);
+  }
+
+  private static String flow(String open, Stream<String> items, String close) {
+    String text = items.collect(Collectors.joining(", ", open, ""));
+    return (text.length() > MAX_FLOW ? open + "…" : text) + close;
   }
 
   private static boolean isPlain(String text) {

@@ -3,6 +3,7 @@ package io.nephio.recovery.validation;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** Finds the name that a misspelled one means. */
 final class Spelling {
@@ -26,7 +27,10 @@ final class Spelling {
     }
     return choices.isEmpty() || choices.size() > FEW
         ? Advice.remove("there is no such field")
-        : Advice.write((choices.size() == 2 ? "" : "one of ") + list(choices));
+        : Advice.write(
+            choices.size() == 2
+                ? String.join(" or ", choices)
+                : "one of " + String.join(", ", choices));
   }
 
   /** Returns the nearest of the choices; "" if none is near. */
@@ -61,11 +65,6 @@ final class Spelling {
     return "";
   }
 
-  private static String list(Collection<String> choices) {
-    String all = String.join(", ", choices);
-    return choices.size() == 2 ? all.replace(", ", " or ") : all;
-  }
-
   /**
    * Returns the edit distance without regard to case; {@code enough} if the lengths differ by that
    * much.
@@ -76,10 +75,7 @@ final class Spelling {
     if (Math.abs(a.length() - b.length()) >= enough) {
       return enough;
     }
-    int[] row = new int[b.length() + 1];
-    for (int j = 0; j <= b.length(); j++) {
-      row[j] = j;
-    }
+    int[] row = IntStream.rangeClosed(0, b.length()).toArray();
     for (int i = 1; i <= a.length(); i++) {
       int diagonal = row[0];
       row[0] = i;

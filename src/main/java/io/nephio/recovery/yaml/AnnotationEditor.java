@@ -58,10 +58,8 @@ public final class AnnotationEditor {
     if (text.indexOf('\ufffd') >= 0) {
       throw new UneditableYamlException("it is not UTF-8");
     }
-    for (int at = text.indexOf('\r'); at >= 0; at = text.indexOf('\r', at + 1)) {
-      if (at + 1 == text.length() || text.charAt(at + 1) != '\n') {
-        throw new UneditableYamlException("a carriage return stands in it without a line feed");
-      }
+    if (text.replace("\r\n", "").contains("\r")) {
+      throw new UneditableYamlException("a carriage return stands in it without a line feed");
     }
   }
 

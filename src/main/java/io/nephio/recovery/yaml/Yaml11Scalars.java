@@ -1,5 +1,6 @@
 package io.nephio.recovery.yaml;
 
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +9,13 @@ import org.jspecify.annotations.Nullable;
  * {@code 0o17} and {@code 1_000} are numbers, while times stay strings.
  */
 final class Yaml11Scalars {
+  /**
+   * Accepts digits with a point or an exponent, but not the hexadecimal fractions and type suffixes
+   * of Java.
+   */
+  private static final Pattern DECIMAL =
+      Pattern.compile("[-+]?+(?:[0-9]++[.]?+[0-9]*+|[.][0-9]++)(?:[eE][-+]?+[0-9]++)?+");
+
   private Yaml11Scalars() {}
 
   static @Nullable Object resolve(String text) {
@@ -32,7 +40,7 @@ final class Yaml11Scalars {
     if (integer != null) {
       return integer;
     }
-    if (isDecimal(digits)) {
+    if (DECIMAL.matcher(digits).matches()) {
       double decimal = Double.parseDouble(digits);
       return Double.isInfinite(decimal) ? text : decimal; // 1e400 is a text
     }
@@ -64,47 +72,6 @@ final class Yaml11Scalars {
   }
 
   private static boolean allDigits(String text, int radix) {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c > 'f' || Character.digit(c, radix) < 0) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /**
-   * Accepts digits with a point or an exponent, but not the hexadecimal fractions and type suffixes
-   * of Java.
-   */
-  private static boolean isDecimal(String text) {
-    int at = text.charAt(0) == '-' || text.charAt(0) == '+' ? 1 : 0;
-    int whole = digits(text, at);
-    int end = at + whole;
-    int fraction = 0;
-    if (end < text.length() && text.charAt(end) == '.') {
-      fraction = digits(text, end + 1);
-      end += 1 + fraction;
-    }
-    if (whole + fraction == 0) {
-      return false;
-    }
-    if (end < text.length() && (text.charAt(end) == 'e' || text.charAt(end) == 'E')) {
-      int sign =
-          end + 1 < text.length() && (text.charAt(end + 1) == '-' || text.charAt(end + 1) == '+')
-              ? 1
-              : 0;
-      int exponent = digits(text, end + 1 + sign);
-      return exponent > 0 && end + 1 + sign + exponent == text.length();
-    }
-    return end == text.length();
-  }
-
-  private static int digits(String text, int from) {
-    int end = from;
-    while (end < text.length() && text.charAt(end) >= '0' && text.charAt(end) <= '9') {
-      end++;
-    }
-    return end - from;
+    return text.chars().allMatch(c -> c <= 'f' && Character.digit(c, radix) >= 0);
   }
 }

@@ -214,8 +214,7 @@ final class ParsedObjects {
     if (kind.isEmpty() || !new Unstructured(item).kind().isEmpty()) {
       return item;
     }
-    Map<Object, @Nullable Object> typed = new LinkedHashMap<>();
-    typed.putAll(item);
+    Map<Object, @Nullable Object> typed = new LinkedHashMap<>(item);
     typed.put("apiVersion", list.apiVersion());
     typed.put("kind", kind);
     return typed;

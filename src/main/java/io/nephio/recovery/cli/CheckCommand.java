@@ -18,13 +18,10 @@ import picocli.CommandLine.Option;
 /** Checks an installation before the operator starts. */
 @Command(
     name = "check",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description =
         "Checks what the operator needs: clusters, rights, Git server, repositories. Changes"
             + " nothing. Reads the same environment as the operator: see 'recovery operator"
             + " --help'.",
-    exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:the operator can start", "1:something is missing", "2:wrong usage"})
 final class CheckCommand extends TerminalCommand {
   @Mixin KubeconfigOptions cluster = new KubeconfigOptions();

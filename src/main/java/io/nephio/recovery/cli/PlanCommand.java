@@ -45,12 +45,9 @@ import picocli.CommandLine.ParameterException;
 /** Plans what the operator would propose, from files or from the clusters themselves. */
 @Command(
     name = "plan",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description =
         "Tells what would be proposed, for the objects in files or for the clusters as they are"
             + " now. Changes nothing in any cluster.",
-    exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "0:nothing to propose",
       "10:remediations proposed",

@@ -20,11 +20,8 @@ import picocli.CommandLine.Parameters;
 /** Deletes old records from a work tree. A person has to commit that. */
 @Command(
     name = "prune",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description =
         "Deletes records under recovery/ of a work tree that expired long ago, and prints them.",
-    exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:done", "1:cannot read or delete", "2:wrong usage"})
 final class PruneCommand extends TerminalCommand {
   private static final String RECORDS = "recovery";

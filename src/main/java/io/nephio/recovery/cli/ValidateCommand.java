@@ -16,12 +16,9 @@ import picocli.CommandLine.Parameters;
 /** Checks files against the rules of the kpt function. */
 @Command(
     name = "validate",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description =
         "Tells what is wrong with the ClusterPolicies and Remediations in these files and packages,"
             + " which are checked together.",
-    exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {"0:no errors", "1:errors", "2:wrong usage"})
 final class ValidateCommand extends TerminalCommand {
   enum Format {

@@ -20,28 +20,27 @@ import java.util.Optional;
  * about its Nodes. Infrastructure that is created for the first time is not failing yet, but
  * everything that depends on it waits.
  */
-final class ClusterJudge implements Judge {
+record ClusterJudge(ClusterContext context) {
 
-  @Override
-  public List<Finding> judge(ClusterContext context) {
+  List<Finding> judge() {
     List<Finding> findings = new ArrayList<>();
-    infrastructure(context).ifPresent(findings::add);
+    infrastructure().ifPresent(findings::add);
     Connectivity connectivity = context.cluster().connectivity();
     Duration timeout = context.policy().controlPlaneTimeout().duration();
     if (connectivity instanceof Connectivity.Unreachable r) {
       String text = "the API server does not answer: " + r.text();
-      findings.add(reach(context, Reason.ClusterUnreachable, r.since(), timeout, text));
+      findings.add(reach(Reason.ClusterUnreachable, r.since(), timeout, text));
     }
     if (connectivity instanceof Connectivity.CredentialProblem r) {
       String text = "the API server refuses the kubeconfig: " + r.text();
-      findings.add(reach(context, Reason.CredentialProblem, r.since(), Duration.ZERO, text));
+      findings.add(reach(Reason.CredentialProblem, r.since(), Duration.ZERO, text));
     }
     SilentControlPlane.finding(context).ifPresent(findings::add);
-    Optional<Condition> probe = probe(context);
+    Optional<Condition> probe = probe();
     if (connectivity instanceof Connectivity.NotTried && probe.isPresent()) {
       String text = "Cluster API cannot reach the API server: " + probe.get().text();
       Instant since = probe.get().since().orElseGet(context::uncachedNow);
-      findings.add(reach(context, Reason.ClusterUnreachable, since, timeout, text));
+      findings.add(reach(Reason.ClusterUnreachable, since, timeout, text));
     }
     return findings;
   }
@@ -50,40 +49,34 @@ final class ClusterJudge implements Judge {
    * Returns the failed connection probe of Cluster API. It counts only if the operator did not try
    * to connect itself.
    */
-  private static Optional<Condition> probe(ClusterContext context) {
+  private Optional<Condition> probe() {
     ClusterApiResources clusterApi = context.cluster().clusterApi();
     return clusterApi.failedProbe().filter(c -> clusterApi.controlPlaneInitialized().orElse(true));
   }
 
-  private static Optional<Finding> infrastructure(ClusterContext context) {
+  private Optional<Finding> infrastructure() {
     Cluster cluster = context.cluster();
     Optional<Condition> notReady =
         cluster.infrastructureReady().filter(c -> c.status() == Condition.Status.False);
     if (notReady.isPresent()) {
-      return Optional.of(unready(context, cluster.object(), notReady, notReady.get().text()));
+      return Optional.of(unready(cluster.object(), notReady, notReady.get().text()));
     }
     if (!(cluster.clusterApi().infra() instanceof Listing.Read<InfraCluster> seen)) {
       return Optional.empty();
     }
     if (seen.items().isEmpty()) {
       return Optional.of(
-          unready(
-              context,
-              cluster.object(),
-              Optional.empty(),
-              "the object in infrastructureRef is gone"));
+          unready(cluster.object(), Optional.empty(), "the object in infrastructureRef is gone"));
     }
     InfraCluster infra = seen.items().get(0);
     Optional<Condition> bad = infra.ready().filter(c -> c.status() == Condition.Status.False);
     return bad.isPresent() || !infra.provisioned().orElse(true)
         ? Optional.of(
-            unready(
-                context, infra.ref(), bad, infra.ref() + bad.map(c -> ": " + c.text()).orElse("")))
+            unready(infra.ref(), bad, infra.ref() + bad.map(c -> ": " + c.text()).orElse("")))
         : Optional.empty();
   }
 
-  private static Finding unready(
-      ClusterContext context, ObjectRef object, Optional<Condition> condition, String text) {
+  private Finding unready(ObjectRef object, Optional<Condition> condition, String text) {
     Instant since = context.since(condition.flatMap(Condition::since));
     Optional<Instant> made = context.cluster().clusterApi().created();
     boolean first =
@@ -101,8 +94,7 @@ final class ClusterJudge implements Judge {
         "the infrastructure is not ready" + (text.isEmpty() ? "" : ": " + text));
   }
 
-  private static Finding reach(
-      ClusterContext context, Reason reason, Instant since, Duration threshold, String message) {
+  private Finding reach(Reason reason, Instant since, Duration threshold, String message) {
     ObjectRef object = context.cluster().object();
     Instant began = context.notAfterNow(since);
     return context.finding(

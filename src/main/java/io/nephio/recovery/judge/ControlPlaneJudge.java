@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * while a member is deleted or provisioned within its time limit. After that, {@link MachineJudge}
  * reports the Machine itself.
  */
-final class ControlPlaneJudge implements Judge {
+record ControlPlaneJudge(ClusterContext context) {
   /** Reasons for {@code Ready=False} that mean work in progress in the v1beta1 contract. */
   private static final List<String> IN_PROGRESS =
       List.of("ScalingUp", "ScalingDown", "RollingUpdateInProgress", "Deleting");
@@ -37,15 +37,14 @@ final class ControlPlaneJudge implements Judge {
   static final List<String> OF_MEMBERS =
       List.of("EtcdClusterHealthy", "ControlPlaneComponentsHealthy");
 
-  @Override
-  public List<Finding> judge(ClusterContext context) {
+  List<Finding> judge() {
     return context.cluster().clusterApi().findControlPlane().stream()
         .filter(plane -> !plane.deleting() && !plane.paused())
-        .flatMap(plane -> unhealthy(context, plane).stream())
+        .flatMap(plane -> unhealthy(plane).stream())
         .toList();
   }
 
-  private static Optional<Finding> unhealthy(ClusterContext context, ControlPlane plane) {
+  private Optional<Finding> unhealthy(ControlPlane plane) {
     boolean initialized = context.cluster().clusterApi().initialized().orElse(true);
     List<String> problems = new ArrayList<>();
     if (!initialized) {
@@ -55,12 +54,12 @@ final class ControlPlaneJudge implements Judge {
       problems.add(
           plane.ready().orElse(0) + " of " + plane.replicas().orElse(0) + " replicas ready");
     }
-    List<Condition> bad = initialized ? failedConditions(context, plane) : List.of();
+    List<Condition> bad = initialized ? failedConditions(plane) : List.of();
     bad.forEach(c -> problems.add((c.summary() + " " + c.text()).strip()));
-    if (problems.isEmpty() || (initialized && isReplacingMember(context))) {
+    if (problems.isEmpty() || (initialized && isReplacingMember())) {
       return Optional.empty();
     }
-    Instant since = context.notAfterNow(since(context, plane, initialized, bad));
+    Instant since = context.notAfterNow(since(plane, initialized, bad));
     String object = plane.ref().toString();
     List<Evidence> evidence = new ArrayList<>();
     if (problems.size() > bad.size()) {
@@ -81,7 +80,7 @@ final class ControlPlaneJudge implements Judge {
    * Returns the conditions that show a failure. The newest contract has {@code Available};
    * providers of the older one use {@code Ready} for the same.
    */
-  private static List<Condition> failedConditions(ClusterContext context, ControlPlane plane) {
+  private List<Condition> failedConditions(ControlPlane plane) {
     boolean unreachable =
         context.cluster().connectivity() instanceof Connectivity.Unreachable
             || context.cluster().clusterApi().failedProbe().isPresent();
@@ -95,7 +94,7 @@ final class ControlPlaneJudge implements Judge {
             c ->
                 !c.type().equals("Ready")
                     || !(plane.rollingOut() || IN_PROGRESS.contains(c.reason())))
-        .filter(c -> plane.hasUnreadyReplicas() || !isLeftOver(context, c))
+        .filter(c -> plane.hasUnreadyReplicas() || !isLeftOver(c))
         .toList();
   }
 
@@ -103,7 +102,7 @@ final class ControlPlaneJudge implements Judge {
    * Returns whether the condition is False only because of what a former member has left: a Node or
    * an entry in etcd's list of members.
    */
-  private static boolean isLeftOver(ClusterContext context, Condition condition) {
+  private boolean isLeftOver(Condition condition) {
     List<ControlPlaneMember> members = ControlPlaneMember.all(context.cluster());
     boolean healthy =
         !members.isEmpty() && members.stream().allMatch(m -> m.nodeReady() && m.reportsHealth());
@@ -113,32 +112,31 @@ final class ControlPlaneJudge implements Judge {
                 .allMatch(line -> line.isBlank() || LEFT_OVER.matcher(line).find()));
   }
 
-  private static boolean isReplacingMember(ClusterContext context) {
+  private boolean isReplacingMember() {
     return context.cluster().machines().stream()
         .filter(Machine::controlPlane)
-        .anyMatch(m -> m.deleting() ? isDeletingInTime(context, m) : isStarting(context, m));
+        .anyMatch(m -> m.deleting() ? isDeletingInTime(m) : isStarting(m));
   }
 
-  private static boolean isDeletingInTime(ClusterContext context, Machine machine) {
+  private boolean isDeletingInTime(Machine machine) {
     Duration limit = context.policy().machineDeletionTimeout().duration();
     return machine.deletionRequested().map(t -> !context.hasPassed(t.plus(limit))).orElse(true);
   }
 
-  private static boolean isStarting(ClusterContext context, Machine machine) {
+  private boolean isStarting(Machine machine) {
     Duration limit = context.policy().machineStartupTimeout().duration();
     return machine.node().isEmpty()
         && machine.failure().isEmpty()
         && !context.hasPassed(machine.created().plus(limit));
   }
 
-  private static Instant since(
-      ClusterContext context, ControlPlane plane, boolean initialized, List<Condition> bad) {
+  private Instant since(ControlPlane plane, boolean initialized, List<Condition> bad) {
     if (!initialized) {
       Optional<Instant> infrastructure = trueSince(context.cluster().infrastructureReady());
       return infrastructure.filter(plane.created()::isBefore).orElse(plane.created());
     }
     Stream<Condition> missing =
-        plane.hasUnreadyReplicas() ? missingReplicaConditions(context, plane) : Stream.empty();
+        plane.hasUnreadyReplicas() ? missingReplicaConditions(plane) : Stream.empty();
     return Stream.concat(bad.stream(), missing)
         .flatMap(c -> c.since().stream())
         .min(Comparator.naturalOrder())
@@ -151,8 +149,7 @@ final class ControlPlaneJudge implements Judge {
   }
 
   /** Returns the conditions that may tell since when replicas are missing. */
-  private static Stream<Condition> missingReplicaConditions(
-      ClusterContext context, ControlPlane plane) {
+  private Stream<Condition> missingReplicaConditions(ControlPlane plane) {
     return Stream.concat(
         Stream.concat(Stream.of("MachinesReady"), OF_MEMBERS.stream()).flatMap(plane::notTrue),
         context.cluster().machines().stream()

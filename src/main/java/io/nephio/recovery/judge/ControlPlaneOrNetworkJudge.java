@@ -17,32 +17,30 @@ import java.util.Optional;
  * at least three, have expired. Nodes that are down and have no Machine are left-overs and count on
  * neither side.
  */
-final class ControlPlaneOrNetworkJudge implements Judge {
+record ControlPlaneOrNetworkJudge(ClusterContext context) {
   private static final Duration WINDOW = Duration.ofMinutes(5);
   private static final int MIN_NODES = 3;
 
-  @Override
-  public List<Finding> judge(ClusterContext context) {
+  List<Finding> judge() {
     List<Node> nodes =
         context.cluster().nodes().items().stream()
             .filter(n -> !n.deleting())
-            .filter(n -> n.isReady() || !isLeftOver(context, n))
+            .filter(n -> n.isReady() || !isLeftOver(n))
             .toList();
-    return notReadyTogether(context, nodes).or(() -> expiredLeases(context, nodes)).stream()
-        .toList();
+    return notReadyTogether(nodes).or(() -> expiredLeases(nodes)).stream().toList();
   }
 
   /**
    * A cluster without any Machine creates its Nodes by other means, so none is a left-over. A host
    * that runs as another Node has left this one behind.
    */
-  private static boolean isLeftOver(ClusterContext context, Node node) {
+  private boolean isLeftOver(Node node) {
     Optional<Machine> machine = context.machineOfNode(node.ref().name());
     return !context.cluster().machines().isEmpty()
         && (machine.isEmpty() || context.unlinkedNode(machine.get()).isPresent());
   }
 
-  private static Optional<Finding> notReadyTogether(ClusterContext context, List<Node> nodes) {
+  private Optional<Finding> notReadyTogether(List<Node> nodes) {
     List<Instant> times =
         nodes.stream()
             .flatMap(n -> n.notTrue("Ready"))
@@ -66,10 +64,10 @@ final class ControlPlaneOrNetworkJudge implements Judge {
     }
     Instant since = times.get(start);
     String text = most + " of " + nodes.size() + " Nodes stopped being Ready within 5m";
-    return Optional.of(finding(context, since, text));
+    return Optional.of(finding(since, text));
   }
 
-  private static Optional<Finding> expiredLeases(ClusterContext context, List<Node> nodes) {
+  private Optional<Finding> expiredLeases(List<Node> nodes) {
     List<Lease> all = nodes.stream().flatMap(n -> context.lease(n.ref().name()).stream()).toList();
     List<Instant> out =
         all.stream().filter(context::hasExpired).map(Lease::expires).sorted().toList();
@@ -78,10 +76,10 @@ final class ControlPlaneOrNetworkJudge implements Judge {
       return Optional.empty();
     }
     String text = out.size() + " of " + all.size() + " Node Leases have expired";
-    return Optional.of(finding(context, out.get(enough - 1), text));
+    return Optional.of(finding(out.get(enough - 1), text));
   }
 
-  private static Finding finding(ClusterContext context, Instant since, String text) {
+  private Finding finding(Instant since, String text) {
     return context.finding(
         context.cluster().object(),
         Reason.ControlPlaneOrNetwork,

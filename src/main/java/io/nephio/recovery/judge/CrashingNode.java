@@ -120,18 +120,18 @@ final class CrashingNode {
     List<String> owners =
         witnesses.stream().limit(SHOWN).map(f -> f.owner().ref().toString()).toList();
     return Optional.of(
-        NodeJudge.finding(
-            context,
-            node,
-            Reason.NodeUnhealthy,
-            since,
-            witnesses.get(OWNERS - 1).due(),
-            witnesses.stream().flatMap(f -> f.evidence().stream()).toList(),
-            "pods of %d owners fail here and are ready on other Nodes: %s%s"
-                .formatted(
-                    witnesses.size(),
-                    String.join(", ", owners),
-                    witnesses.size() > SHOWN ? " and others" : "")));
+        new NodeJudge(context)
+            .finding(
+                node,
+                Reason.NodeUnhealthy,
+                since,
+                witnesses.get(OWNERS - 1).due(),
+                witnesses.stream().flatMap(f -> f.evidence().stream()).toList(),
+                "pods of %d owners fail here and are ready on other Nodes: %s%s"
+                    .formatted(
+                        witnesses.size(),
+                        String.join(", ", owners),
+                        witnesses.size() > SHOWN ? " and others" : "")));
   }
 
   private boolean isReadyElsewhere(Owner owner, String node) {

@@ -17,10 +17,9 @@ import java.util.Optional;
  * deleted CRD leaves no timestamp, so it is due at once unless the history knows when it was last
  * seen. If CRDs were not read, none is reported as missing.
  */
-final class CrdJudge implements Judge {
+record CrdJudge(ClusterContext context) {
 
-  @Override
-  public List<Finding> judge(ClusterContext context) {
+  List<Finding> judge() {
     Cluster cluster = context.cluster();
     if (!(cluster.connectivity() instanceof Connectivity.Reached)
         || !(cluster.contents().crds() instanceof Listing.Read<Crd> seen)) {
@@ -35,15 +34,15 @@ final class CrdJudge implements Judge {
       Optional<Crd> crd =
           seen.items().stream().filter(c -> c.ref().name().equals(name)).findFirst();
       if (crd.isEmpty()) {
-        findings.add(missing(context, name));
+        findings.add(missing(name));
       } else {
-        notEstablished(context, crd.get()).ifPresent(findings::add);
+        notEstablished(crd.get()).ifPresent(findings::add);
       }
     }
     return findings;
   }
 
-  private static Finding missing(ClusterContext context, String name) {
+  private Finding missing(String name) {
     Optional<Instant> last =
         context.history().crdLastSeen(context.cluster().ref(), name).map(context::notAfterNow);
     Instant since = last.orElseGet(context::uncachedNow);
@@ -59,7 +58,7 @@ final class CrdJudge implements Judge {
         "critical CRD " + name + " is missing");
   }
 
-  private static Optional<Finding> notEstablished(ClusterContext context, Crd crd) {
+  private Optional<Finding> notEstablished(Crd crd) {
     List<Condition> bad = crd.notTrue("Established", "NamesAccepted").toList();
     if (bad.isEmpty() && crd.deletionRequested().isEmpty()) {
       return Optional.empty();

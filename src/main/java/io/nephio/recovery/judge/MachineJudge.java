@@ -19,33 +19,28 @@ import java.util.stream.Stream;
  * <p>The phase alone decides nothing: a Machine that is provisioned, updated or deleted within its
  * time limit is not failing.
  */
-final class MachineJudge implements Judge {
+record MachineJudge(ClusterContext context) {
   /** Reasons for {@code InfrastructureReady=False} that mean that the infrastructure is gone. */
   private static final List<String> GONE =
       List.of("Deleted", "ObjectDeleted", "DoesNotExist", "ObjectDoesNotExist");
 
-  @Override
-  public List<Finding> judge(ClusterContext context) {
-    return all(context)
-        .filter(f -> context.hasPassed(f.due()) || isWorthShowing(context, f))
-        .toList();
+  List<Finding> judge() {
+    return all().filter(f -> context.hasPassed(f.due()) || isWorthShowing(f)).toList();
   }
 
   /** Returns also the findings of Machines that start or are deleted within their time limit. */
-  static Stream<Finding> all(ClusterContext context) {
+  Stream<Finding> all() {
     return context.cluster().machines().stream()
         .flatMap(
             m ->
                 (m.deleting()
-                        ? StuckDeletion.of(context, m)
-                        : failed(context, m)
-                            .or(() -> notRunning(context, m))
-                            .or(() -> nodeMissing(context, m)))
+                        ? new StuckDeletion(context, m).finding()
+                        : failed(m).or(() -> notRunning(m)).or(() -> nodeMissing(m)))
                     .stream());
   }
 
   /** Reports a slow start as a warning once half of its time limit is over. */
-  private static boolean isWorthShowing(ClusterContext context, Finding finding) {
+  private boolean isWorthShowing(Finding finding) {
     Duration half = context.policy().machineStartupTimeout().duration().dividedBy(2);
     return switch (finding.reason()) {
       case MachineDeletionStuck -> false;
@@ -54,20 +49,20 @@ final class MachineJudge implements Judge {
     };
   }
 
-  private static Optional<Finding> failed(ClusterContext context, Machine machine) {
+  private Optional<Finding> failed(Machine machine) {
     Optional<Machine.Failure> failure = machine.failure().or(() -> goneInfrastructure(machine));
     if (failure.isEmpty()) {
       return Optional.empty();
     }
     String message = failure.get().message();
     String text = failure.get().reason() + (message.isEmpty() ? "" : ": " + message);
-    Optional<Instant> told = failingSince(context, machine);
+    Optional<Instant> told = failingSince(machine);
     Instant since = told.orElseGet(context::uncachedNow);
     List<Evidence> evidence = new ArrayList<>();
     evidence.add(new Evidence(machine.ref().toString(), "failureReason", text, told));
     evidence.addAll(failedConditions(machine));
     return Optional.of(
-        finding(context, machine, Reason.MachineFailed, since, Duration.ZERO, evidence, text));
+        finding(machine, Reason.MachineFailed, since, Duration.ZERO, evidence, text));
   }
 
   /**
@@ -87,7 +82,7 @@ final class MachineJudge implements Judge {
    * Finds Machines without a Node. Their time starts when the last prerequisite was ready, as in a
    * MachineHealthCheck.
    */
-  private static Optional<Finding> notRunning(ClusterContext context, Machine machine) {
+  private Optional<Finding> notRunning(Machine machine) {
     boolean waitsForControlPlane =
         !machine.controlPlane() && !context.cluster().clusterApi().initialized().orElse(true);
     if (machine.node().isPresent()
@@ -97,14 +92,13 @@ final class MachineJudge implements Judge {
             .infrastructureReady()
             .filter(c -> c.status() == Status.False)
             .isPresent()
-        || hasUnreadyNode(context, machine)) {
+        || hasUnreadyNode(machine)) {
       return Optional.empty();
     }
-    Instant since = startableSince(context, machine);
+    Instant since = startableSince(machine);
     Duration threshold = context.policy().machineStartupTimeout().duration();
     return Optional.of(
         finding(
-            context,
             machine,
             Reason.MachineNotRunning,
             since,
@@ -125,13 +119,13 @@ final class MachineJudge implements Judge {
   }
 
   /** Its Node is there, though Cluster API has not linked it yet. {@link NodeJudge} reports it. */
-  private static boolean hasUnreadyNode(ClusterContext context, Machine machine) {
+  private boolean hasUnreadyNode(Machine machine) {
     return context.cluster().nodes().items().stream()
         .filter(n -> !n.isReady())
         .anyMatch(n -> context.machineOf(n.ref()).filter(machine::equals).isPresent());
   }
 
-  private static Instant startableSince(ClusterContext context, Machine machine) {
+  private Instant startableSince(Machine machine) {
     Cluster cluster = context.cluster();
     Instant latest =
         Stream.of(
@@ -154,7 +148,7 @@ final class MachineJudge implements Judge {
    * Finds Machines whose Node is gone. Needs the list of Nodes: if it was not read, no Node is
    * gone.
    */
-  private static Optional<Finding> nodeMissing(ClusterContext context, Machine machine) {
+  private Optional<Finding> nodeMissing(Machine machine) {
     if (!context.cluster().hasReadNodes()
         || machine.node().isEmpty()
         || context.node(machine.node().get()).isPresent()) {
@@ -171,7 +165,6 @@ final class MachineJudge implements Judge {
     Duration wait = since.isBefore(started) ? Duration.between(since, started) : Duration.ZERO;
     return Optional.of(
         finding(
-            context,
             machine,
             Reason.MachineNodeMissing,
             since,
@@ -181,8 +174,7 @@ final class MachineJudge implements Judge {
   }
 
   /** Creates a finding with the owner and the Node of the Machine. */
-  static Finding finding(
-      ClusterContext context,
+  Finding finding(
       Machine machine,
       Reason reason,
       Instant since,
@@ -195,7 +187,7 @@ final class MachineJudge implements Judge {
   }
 
   /** Returns the earliest transition to not-True among the conditions of the Machine itself. */
-  private static Optional<Instant> failingSince(ClusterContext context, Machine machine) {
+  private Optional<Instant> failingSince(Machine machine) {
     return failedConditions(machine).stream()
         .flatMap(e -> e.since().stream())
         .map(context::notAfterNow)

@@ -28,18 +28,16 @@ import java.util.stream.Stream;
  * Machine is being deleted. Ignores a Node whose Machine is updated in place, for as long as a new
  * Machine may take to start.
  */
-final class NodeJudge implements Judge {
-  @Override
-  public List<Finding> judge(ClusterContext context) {
+record NodeJudge(ClusterContext context) {
+  List<Finding> judge() {
     return context.cluster().nodes().items().stream()
         .filter(n -> !n.deleting())
-        .filter(
-            n -> context.machineOf(n.ref()).filter(m -> isDeletingOrUpdating(context, m)).isEmpty())
-        .flatMap(n -> judge(context, n))
+        .filter(n -> context.machineOf(n.ref()).filter(this::isDeletingOrUpdating).isEmpty())
+        .flatMap(this::judge)
         .toList();
   }
 
-  private static boolean isDeletingOrUpdating(ClusterContext context, Machine machine) {
+  private boolean isDeletingOrUpdating(Machine machine) {
     Duration limit = context.policy().machineStartupTimeout().duration();
     return machine.deleting()
         || machine
@@ -49,19 +47,18 @@ final class NodeJudge implements Judge {
             .isPresent();
   }
 
-  private static Stream<Finding> judge(ClusterContext context, Node node) {
+  private Stream<Finding> judge(Node node) {
     Optional<Condition> notReady = node.notTrue("Ready").findFirst();
     if (notReady.isPresent()) {
-      return Stream.of(notReady(context, node, notReady.get()));
+      return Stream.of(notReady(node, notReady.get()));
     }
     Map<Reason, List<NodeProblem>> problems =
         NodeProblem.of(context.policy(), node).stream()
             .collect(Collectors.groupingBy(NodeProblem::reason, TreeMap::new, Collectors.toList()));
-    return problems.entrySet().stream()
-        .map(e -> unhealthy(context, node, e.getKey(), e.getValue()));
+    return problems.entrySet().stream().map(e -> unhealthy(node, e.getKey(), e.getValue()));
   }
 
-  private static Finding notReady(ClusterContext context, Node node, Condition ready) {
+  private Finding notReady(Node node, Condition ready) {
     Instant since = context.since(ready.since());
     Optional<Instant> alive =
         ready.status() == Status.Unknown
@@ -84,18 +81,16 @@ final class NodeJudge implements Judge {
         (ready.text().isEmpty() ? ready.summary() : ready.text())
             + alive.map(a -> ", but its Lease was renewed at " + a).orElse("");
     Instant from = alive.orElse(since);
-    return finding(context, node, Reason.NodeNotReady, from, from.plus(threshold), evidence, text);
+    return finding(node, Reason.NodeNotReady, from, from.plus(threshold), evidence, text);
   }
 
-  private static Finding unhealthy(
-      ClusterContext context, Node node, Reason reason, List<NodeProblem> problems) {
+  private Finding unhealthy(Node node, Reason reason, List<NodeProblem> problems) {
     NodeProblem first =
         Collections.min(
             problems,
             Comparator.comparing(p -> context.since(p.condition().since()).plus(p.threshold())));
     Instant since = context.since(first.condition().since());
     return finding(
-        context,
         node,
         reason,
         since,
@@ -107,8 +102,7 @@ final class NodeJudge implements Judge {
   }
 
   /** Creates a finding with every abnormal condition of the Node as evidence. */
-  static Finding finding(
-      ClusterContext context,
+  Finding finding(
       Node node,
       Reason reason,
       Instant since,

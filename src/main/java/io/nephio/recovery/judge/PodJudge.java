@@ -22,11 +22,10 @@ import java.util.stream.Stream;
  * has failed. A graceful node shutdown leaves failed pods behind. They are no failure, and matter
  * only as {@link ReplacedPods}.
  */
-final class PodJudge implements Judge {
+record PodJudge(ClusterContext context) {
   private static final Set<String> SHUT_DOWN = Set.of("Terminated", "NodeShutdown", "Shutdown");
 
-  @Override
-  public List<Finding> judge(ClusterContext context) {
+  List<Finding> judge() {
     List<Finding> findings = new ArrayList<>();
     Map<Object, List<Pod>> failedByOwner = new LinkedHashMap<>();
     for (Pod pod : context.cluster().contents().pods().items()) {
@@ -45,11 +44,11 @@ final class PodJudge implements Judge {
         failedByOwner.computeIfAbsent(owner, k -> new ArrayList<>()).add(pod);
       } else if (!pod.finished()) {
         ContainerFailure.of(context, pod)
-            .ifPresent(f -> findings.add(finding(context, pod, f.reason(), f.since(), f.text())));
+            .ifPresent(f -> findings.add(finding(pod, f.reason(), f.since(), f.text())));
       }
     }
     Stream.concat(failedByOwner.values().stream(), ReplacedPods.byOwner(context).stream())
-        .forEach(pods -> failed(context, pods).ifPresent(findings::add));
+        .forEach(pods -> failed(pods).ifPresent(findings::add));
     return findings;
   }
 
@@ -69,7 +68,7 @@ final class PodJudge implements Judge {
         && pod.controller().isPresent();
   }
 
-  private static Optional<Finding> failed(ClusterContext context, List<Pod> pods) {
+  private Optional<Finding> failed(List<Pod> pods) {
     Pod newest =
         pods.stream()
             .max(Comparator.comparing(Pod::endedAt).thenComparing(p -> p.ref().toString()))
@@ -84,7 +83,7 @@ final class PodJudge implements Judge {
         "pod failed"
             + (why.isEmpty() ? "" : " (" + why + ")")
             + (pods.size() > 1 ? "; " + pods.size() + " failed pods of this owner" : "");
-    return Optional.of(finding(context, newest, Reason.PodFailed, newest.endedAt(), text));
+    return Optional.of(finding(newest, Reason.PodFailed, newest.endedAt(), text));
   }
 
   private static String exit(Pod pod) {
@@ -96,8 +95,7 @@ final class PodJudge implements Judge {
         .orElse("");
   }
 
-  private static Finding finding(
-      ClusterContext context, Pod pod, Reason reason, Instant began, String message) {
+  private Finding finding(Pod pod, Reason reason, Instant began, String message) {
     Instant since = context.notAfterNow(began);
     Instant due = since.plus(context.policy().podCrashThreshold().duration());
     List<Evidence> evidence =

@@ -63,25 +63,26 @@ public final class SilentControlPlane {
     String cluster = context.cluster().object().toString();
     Machine machine = silence.machine();
     BareMetalHost host = silence.host();
-    return MachineJudge.finding(
-        context,
-        machine,
-        Reason.ControlPlaneUnhealthy,
-        silence.since(),
-        context.policy().controlPlaneTimeout().duration(),
-        List.of(
-            Evidence.of(context.cluster().object(), silence.probe()),
-            new Evidence(
-                cluster,
-                "reachable=False",
-                "other clusters answer the operator",
-                Optional.of(silence.alone())),
-            new Evidence(host.ref().toString(), "poweredOn=true", host.state(), Optional.empty())),
-        "the only control-plane Machine is silent: since "
-            + silence.since()
-            + " neither Cluster API nor this operator reaches its API server, other clusters"
-            + " answer, and "
-            + host.ref()
-            + " is on and provisioned");
+    return new MachineJudge(context)
+        .finding(
+            machine,
+            Reason.ControlPlaneUnhealthy,
+            silence.since(),
+            context.policy().controlPlaneTimeout().duration(),
+            List.of(
+                Evidence.of(context.cluster().object(), silence.probe()),
+                new Evidence(
+                    cluster,
+                    "reachable=False",
+                    "other clusters answer the operator",
+                    Optional.of(silence.alone())),
+                new Evidence(
+                    host.ref().toString(), "poweredOn=true", host.state(), Optional.empty())),
+            "the only control-plane Machine is silent: since "
+                + silence.since()
+                + " neither Cluster API nor this operator reaches its API server, other clusters"
+                + " answer, and "
+                + host.ref()
+                + " is on and provisioned");
   }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Creates the finding for a Machine that is being deleted. Names what blocks the deletion once it
  * exceeds its time limit.
  */
-final class StuckDeletion {
+record StuckDeletion(ClusterContext context, Machine machine) {
   private static final String HOOK = ".delete.hook.machine.cluster.x-k8s.io/";
 
   /**
@@ -30,30 +30,26 @@ final class StuckDeletion {
           "VolumeDetachSucceeded",
           "PreTerminateDeleteHookSucceeded");
 
-  private StuckDeletion() {}
-
-  static Optional<Finding> of(ClusterContext context, Machine machine) {
+  Optional<Finding> finding() {
     if (machine.deletionRequested().isEmpty()) {
       return Optional.empty();
     }
     Instant since = context.notAfterNow(machine.deletionRequested().get());
     Duration limit = context.policy().machineDeletionTimeout().duration();
-    List<Condition> stages = stages(machine);
+    List<Condition> stages = stages();
     return Optional.of(
-        MachineJudge.finding(
-            context,
-            machine,
-            Reason.MachineDeletionStuck,
-            since,
-            limit,
-            stages.stream().map(c -> Evidence.of(machine.ref(), c)).toList(),
-            "the Machine's deletion is stuck"
-                + (context.hasPassed(since.plus(limit))
-                    ? blockers(context, machine, stages)
-                    : "")));
+        new MachineJudge(context)
+            .finding(
+                machine,
+                Reason.MachineDeletionStuck,
+                since,
+                limit,
+                stages.stream().map(c -> Evidence.of(machine.ref(), c)).toList(),
+                "the Machine's deletion is stuck"
+                    + (context.hasPassed(since.plus(limit)) ? blockers(stages) : "")));
   }
 
-  private static List<Condition> stages(Machine machine) {
+  private List<Condition> stages() {
     List<Condition> stages = new ArrayList<>();
     machine.condition("Deleting", Status.True).ifPresent(stages::add);
     for (String type : STAGES) {
@@ -62,14 +58,14 @@ final class StuckDeletion {
     return stages;
   }
 
-  private static String blockers(ClusterContext context, Machine machine, List<Condition> stages) {
+  private String blockers(List<Condition> stages) {
     List<String> blockers = new ArrayList<>();
     machine.annotations().keySet().stream()
         .filter(k -> k.contains(HOOK))
         .sorted()
         .forEach(k -> blockers.add("hook " + k));
     machine.node().stream()
-        .flatMap(node -> budgets(context, node))
+        .flatMap(this::budgets)
         .distinct()
         .forEach(
             b -> blockers.add("PodDisruptionBudget " + b.ref().namespace() + "/" + b.ref().name()));
@@ -80,7 +76,7 @@ final class StuckDeletion {
     return blockers.isEmpty() ? "" : "; blocked by " + String.join(", ", blockers);
   }
 
-  private static Stream<DisruptionBudget> budgets(ClusterContext context, String node) {
+  private Stream<DisruptionBudget> budgets(String node) {
     ClusterResources contents = context.cluster().contents();
     return contents.pods().items().stream()
         .filter(p -> p.node().equals(node))

@@ -23,18 +23,17 @@ import java.util.stream.Stream;
  * update. For a Deployment the last progress is used, for the others the time when the first of the
  * unready pods became unready.
  */
-final class WorkloadJudge implements Judge {
+record WorkloadJudge(ClusterContext context) {
 
-  @Override
-  public List<Finding> judge(ClusterContext context) {
+  List<Finding> judge() {
     return context.cluster().contents().workloads().items().stream()
         .filter(w -> !w.deleting() && !w.paused() && w.desired() > 0)
         .filter(w -> w.observedGeneration() >= w.generation())
-        .flatMap(w -> stalled(context, w).stream())
+        .flatMap(w -> stalled(w).stream())
         .toList();
   }
 
-  private static Optional<Finding> stalled(ClusterContext context, Workload workload) {
+  private Optional<Finding> stalled(Workload workload) {
     Optional<Condition> deadline = workload.condition("Progressing", Status.False);
     if (workload.ready() >= workload.desired() && deadline.isEmpty()) {
       return Optional.empty();
@@ -43,27 +42,20 @@ final class WorkloadJudge implements Judge {
         context.podsOf(workload.owner()).stream()
             .filter(p -> !p.isReady() && !p.finished())
             .toList();
-    List<Pod> pods =
-        unready.stream()
-            .filter(p -> !isTerminating(context, p) && !isStarting(context, p))
-            .toList();
+    List<Pod> pods = unready.stream().filter(p -> !isTerminating(p) && !isStarting(p)).toList();
     int awaited = unready.size() - pods.size();
-    boolean starting = unready.stream().anyMatch(p -> isStarting(context, p));
+    boolean starting = unready.stream().anyMatch(this::isStarting);
     if ((deadline.isEmpty() || starting)
         && awaited > 0
         && workload.desired() - workload.ready() <= awaited) {
       return Optional.empty();
     }
-    Instant since = context.notAfterNow(since(context, workload, deadline, pods));
-    return Optional.of(finding(context, workload, deadline, since, pods));
+    Instant since = context.notAfterNow(since(workload, deadline, pods));
+    return Optional.of(finding(workload, deadline, since, pods));
   }
 
-  private static Finding finding(
-      ClusterContext context,
-      Workload workload,
-      Optional<Condition> deadline,
-      Instant since,
-      List<Pod> pods) {
+  private Finding finding(
+      Workload workload, Optional<Condition> deadline, Instant since, List<Pod> pods) {
     PolicyDuration timeout = context.policy().workloadRolloutTimeout();
     Optional<Duration> own =
         deadline.isEmpty() ? longerDeadline(workload, timeout.duration()) : Optional.empty();
@@ -109,18 +101,17 @@ final class WorkloadJudge implements Judge {
   }
 
   /** A startup probe gives a container all the time that it needs, unless it crashes meanwhile. */
-  private static boolean isStarting(ClusterContext context, Pod pod) {
+  private boolean isStarting(Pod pod) {
     return pod.containers().stream().anyMatch(Pod.Container::starting)
         && ContainerFailure.of(context, pod).isEmpty();
   }
 
-  private static boolean isTerminating(ClusterContext context, Pod pod) {
+  private boolean isTerminating(Pod pod) {
     return pod.deletionDeadline().filter(end -> !context.hasPassed(end)).isPresent()
         || context.isOnDeletingMachine(pod);
   }
 
-  private static Instant since(
-      ClusterContext context, Workload workload, Optional<Condition> deadline, List<Pod> pods) {
+  private Instant since(Workload workload, Optional<Condition> deadline, List<Pod> pods) {
     if ((deadline.isPresent() || workload.isRolling()) && workload.lastProgress().isPresent()) {
       return workload.lastProgress().get();
     }

@@ -137,8 +137,8 @@ class FindingsCacheTest {
         new ClusterContext(cluster, ClusterPolicySpec.defaults(), FailureHistory.EMPTY, now),
         context -> {
           judged.incrementAndGet();
-          return Stream.of(new PodJudge(), new WorkloadJudge())
-              .flatMap(judge -> judge.judge(context).stream())
+          return Stream.of(new PodJudge(context).judge(), new WorkloadJudge(context).judge())
+              .flatMap(List::stream)
               .toList();
         });
   }

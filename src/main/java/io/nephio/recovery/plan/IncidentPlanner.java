@@ -283,7 +283,8 @@ final class IncidentPlanner {
     PlannedAction act = assessment.next().plannedAction();
     String used = budget.text(assessment.id(), act.action(), open).map(t -> "; " + t).orElse("");
     String rule =
-        Approvals.firstMatch(policy.spec(), context.cluster(), act, machine(incident, act))
+        new Approvals(context.cluster(), act, machine(incident, act))
+            .firstMatch(policy.spec())
             .map(m -> "; " + m.text())
             .orElse("");
     return before(assessment)
@@ -355,7 +356,7 @@ final class IncidentPlanner {
             ? Objection.suspended("policy " + policy + " is suspended")
             : Optional.empty();
     Optional<Objection> observed =
-        Approvals.observed(policy.spec(), context.cluster(), act, machine(incident, act));
+        new Approvals(context.cluster(), act, machine(incident, act)).observed(policy.spec());
     return Stream.of(unsettled(incident), suspended, observed, cooldown(incident, act))
         .flatMap(Optional::stream);
   }

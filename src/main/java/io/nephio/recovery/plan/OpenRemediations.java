@@ -176,7 +176,7 @@ record OpenRemediations(
     RemediationSpec spec = entry.spec();
     Optional<Machine> machine =
         Optional.ofNullable(spec.machine()).flatMap(m -> cluster.machine(m.uid()));
-    return Approvals.observed(policy.spec(), cluster, Ledger.action(spec, machine), machine);
+    return new Approvals(cluster, Ledger.action(spec, machine), machine).observed(policy.spec());
   }
 
   private Verdict symptom(Finding finding, List<Decision> decisions) {

@@ -15,8 +15,7 @@ import java.util.Optional;
  * Finds the rule in the policy's {@code approvals} that applies to a remediation. The first match
  * wins.
  */
-public final class Approvals {
-  private Approvals() {}
+public record Approvals(Cluster cluster, PlannedAction act, Optional<Machine> machine) {
 
   /**
    * The rule that matched.
@@ -25,11 +24,10 @@ public final class Approvals {
    */
   public record Matched(Mode mode, String text) {}
 
-  public static Optional<Matched> firstMatch(
-      ClusterPolicySpec policy, Cluster cluster, PlannedAction act, Optional<Machine> machine) {
+  public Optional<Matched> firstMatch(ClusterPolicySpec policy) {
     List<ClusterPolicySpec.Approval> rules = policy.approvals();
     for (int i = 0; i < rules.size(); i++) {
-      if (matches(rules.get(i), cluster, act, machine)) {
+      if (matches(rules.get(i))) {
         Mode mode = rules.get(i).mode();
         return Optional.of(new Matched(mode, mode + " (approvals[" + i + "])"));
       }
@@ -38,19 +36,14 @@ public final class Approvals {
   }
 
   /** Returns the objection of a rule by which the remediation is only reported. */
-  public static Optional<Objection> observed(
-      ClusterPolicySpec policy, Cluster cluster, PlannedAction act, Optional<Machine> machine) {
-    return firstMatch(policy, cluster, act, machine)
+  public Optional<Objection> observed(ClusterPolicySpec policy) {
+    return firstMatch(policy)
         .filter(m -> m.mode() != Mode.PullRequest)
         .flatMap(m -> Objection.suspended("policy: " + m.text()));
   }
 
-  private static boolean matches(
-      ClusterPolicySpec.Approval rule,
-      Cluster cluster,
-      PlannedAction act,
-      Optional<Machine> machine) {
-    boolean action = rule.actions().isEmpty() || names(rule.actions(), act);
+  private boolean matches(ClusterPolicySpec.Approval rule) {
+    boolean action = rule.actions().isEmpty() || names(rule.actions());
     boolean selected =
         rule.machineSelector() == null
             || machine
@@ -58,19 +51,19 @@ public final class Approvals {
                 .isPresent();
     return action
         && selected
-        && matchesNamespace(rule.namespaces(), act)
+        && matchesNamespace(rule.namespaces())
         && LabelMatcher.of(rule.clusterSelector()).matches(cluster.labels());
   }
 
-  private static boolean names(List<Action> actions, PlannedAction act) {
-    return actions.contains(act.action()) || earlier(act).filter(actions::contains).isPresent();
+  private boolean names(List<Action> actions) {
+    return actions.contains(act.action()) || earlier().filter(actions::contains).isPresent();
   }
 
   /**
    * Returns what earlier releases did at once: they restarted StatefulSets by RestartRollout, and
    * replaced a Machine without a reboot of its host. A rule for that counts.
    */
-  private static Optional<Action> earlier(PlannedAction act) {
+  private Optional<Action> earlier() {
     String kind = act.target().kind();
     return switch (act.action()) {
       case RestartPods ->
@@ -84,7 +77,7 @@ public final class Approvals {
   /**
    * A rule with namespaces applies to pods and workloads only, not to the Machines of a namespace.
    */
-  private static boolean matchesNamespace(List<String> patterns, PlannedAction act) {
+  private boolean matchesNamespace(List<String> patterns) {
     if (patterns.isEmpty()) {
       return true;
     }

@@ -68,8 +68,9 @@ public record CleanUp(Policy policy, ClusterContext context, ProtectedTargetRule
               .formatted(sick.get().ready(), sick.get().desired(), sick.get().ref()));
     }
     PlannedAction alone = new PlannedAction(Action.DeletePod, pod.ref(), Optional.empty());
+    Approvals approvals = new Approvals(context.cluster(), alone, Optional.empty());
     return protectedTarget
         .objection(context, incident, alone)
-        .or(() -> Approvals.observed(policy.spec(), context.cluster(), alone, Optional.empty()));
+        .or(() -> approvals.observed(policy.spec()));
   }
 }

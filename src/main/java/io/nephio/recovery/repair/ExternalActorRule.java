@@ -63,7 +63,7 @@ public final class ExternalActorRule implements SafetyRule {
         .flatMap(context::node)
         .flatMap(ExternalActorRule::nodeObjection)
         .or(() -> rolloutObjection(context, machine))
-        .or(() -> MachineHealthCheckRule.objection(context, incident, machine));
+        .or(new MachineHealthCheckRule(context, incident, machine)::objection);
   }
 
   private static Optional<Objection> nodeObjection(Node node) {

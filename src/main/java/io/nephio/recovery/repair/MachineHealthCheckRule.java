@@ -19,35 +19,32 @@ import java.util.Optional;
  * Machine or checks for what the Machine shows. It does not count if it is short-circuited, or if
  * it made no progress for {@code longInterval} after it should have acted.
  */
-final class MachineHealthCheckRule {
-  private MachineHealthCheckRule() {}
+record MachineHealthCheckRule(ClusterContext context, Incident incident, Machine machine) {
 
-  static Optional<Objection> objection(ClusterContext context, Incident incident, Machine machine) {
+  Optional<Objection> objection() {
     return context
         .cluster()
         .clusterApi()
         .remediationOf(machine)
         .flatMap(r -> Objection.later(r + " works on the Machine, and is not finished"))
-        .or(() -> willRemediate(context, incident, machine));
+        .or(this::willRemediate);
   }
 
-  private static Optional<Objection> willRemediate(
-      ClusterContext context, Incident incident, Machine machine) {
+  private Optional<Objection> willRemediate() {
     return context.cluster().clusterApi().healthChecks().items().stream()
         .filter(c -> !c.selector().labels().containsKey(WellKnownNames.APPROVED_LABEL))
         .filter(c -> !c.selector().isEmpty() && c.selector().matches(machine.labels()))
         .filter(c -> c.remediationAllowed().filter(a -> a.status() == Status.False).isEmpty())
-        .flatMap(c -> pendingRemediation(context, incident, machine, c).stream())
+        .flatMap(c -> pendingRemediation(c).stream())
         .findFirst();
   }
 
-  private static Optional<Objection> pendingRemediation(
-      ClusterContext context, Incident incident, Machine machine, MachineHealthCheck check) {
+  private Optional<Objection> pendingRemediation(MachineHealthCheck check) {
     Optional<Condition> marked = machine.condition("HealthCheckSucceeded", Status.False);
     Optional<Instant> when =
         marked.isPresent()
             ? Optional.of(marked.get().since().orElse(context.now()))
-            : remediationTime(context, incident, machine, check);
+            : remediationTime(check);
     if (when.isEmpty()) {
       return Optional.empty();
     }
@@ -63,8 +60,7 @@ final class MachineHealthCheckRule {
   /**
    * Returns when the MachineHealthCheck acts on what the Machine shows now; empty if it never will.
    */
-  private static Optional<Instant> remediationTime(
-      ClusterContext context, Incident incident, Machine machine, MachineHealthCheck check) {
+  private Optional<Instant> remediationTime(MachineHealthCheck check) {
     Instant since = incident.root().since();
     Reason reason = incident.root().reason();
     if (reason == Reason.MachineNotRunning) {
@@ -77,7 +73,7 @@ final class MachineHealthCheckRule {
     return check.checks().stream()
         .flatMap(
             unhealthy ->
-                condition(context, machine, unhealthy)
+                condition(unhealthy)
                     .filter(c -> c.status().name().equals(unhealthy.status()))
                     .map(c -> c.since().orElse(since).plus(unhealthy.timeout()))
                     .stream())
@@ -85,8 +81,7 @@ final class MachineHealthCheckRule {
         .or(() -> failed ? Optional.of(since) : Optional.empty());
   }
 
-  private static Optional<Condition> condition(
-      ClusterContext context, Machine machine, MachineHealthCheck.Check check) {
+  private Optional<Condition> condition(MachineHealthCheck.Check check) {
     return check.isNodeCondition()
         ? machine.node().flatMap(context::node).flatMap(n -> n.condition(check.type()))
         : machine.condition(check.type());

@@ -108,8 +108,8 @@ class ApprovalsTest {
     String other = "{clusterSelector: {matchLabels: {site: 'none'}}, mode: 'PullRequest'}";
     String policy =
         "approvals: [%s, %s]".formatted(other, rule.replaceFirst("}$", ", mode: 'Observe'}"));
-    return Approvals.firstMatch(
-            TestPolicies.spec(policy.replace("{,", "{")), EDGE, act, act.machine())
+    return new Approvals(EDGE, act, act.machine())
+        .firstMatch(TestPolicies.spec(policy.replace("{,", "{")))
         .map(Approvals.Matched::text)
         .filter("Observe (approvals[1])"::equals)
         .isPresent();

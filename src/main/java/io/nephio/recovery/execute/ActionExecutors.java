@@ -22,28 +22,24 @@ public record ActionExecutors(
 
   /** Empty for an action that this release does not carry out. */
   public Optional<ActionExecutor> of(RemediationSpec spec) {
-    return find(spec).map(MergedAction::new);
-  }
-
-  private Optional<ActionExecutor> find(RemediationSpec spec) {
     KubernetesClient management = connections.management();
     TargetClusters clusters = new TargetClusters(connections, clock);
-    return switch (spec.action()) {
-      case ReplaceMachine, ReplaceNode ->
-          Optional.of(
+    ActionExecutor executor =
+        switch (spec.action()) {
+          case ReplaceMachine, ReplaceNode ->
               MachineReplacement.isRequested(spec)
                   ? new ReplaceControlPlaneMachine(management)
-                  : new ReplaceMachine(management, clusters));
-      case RebootMachine -> Optional.of(new RebootMachine(management, clock));
-      case DrainNode -> Optional.of(new DrainNode(clusters));
-      case DeletePod ->
-          Optional.of(
-              spec.pods().isEmpty() ? new DeletePod(clusters) : new DeleteFailedPods(clusters));
-      case RestartRollout -> Optional.of(new RestartRollout(clusters));
-      case RestartPods -> Optional.of(new RestartPods(clusters));
-      case RevertManifest -> Optional.of(new RevertManifest(clusters, manifests));
-      case ReapplyCrd -> Optional.of(new ReapplyCrd(clusters, manifests));
-      case None, Unrecognized -> Optional.empty();
-    };
+                  : new ReplaceMachine(management, clusters);
+          case RebootMachine -> new RebootMachine(management, clock);
+          case DrainNode -> new DrainNode(clusters);
+          case DeletePod ->
+              spec.pods().isEmpty() ? new DeletePod(clusters) : new DeleteFailedPods(clusters);
+          case RestartRollout -> new RestartRollout(clusters);
+          case RestartPods -> new RestartPods(clusters);
+          case RevertManifest -> new RevertManifest(clusters, manifests);
+          case ReapplyCrd -> new ReapplyCrd(clusters, manifests);
+          case None, Unrecognized -> null;
+        };
+    return Optional.ofNullable(executor).map(MergedAction::new);
   }
 }

@@ -68,16 +68,12 @@ record DrainNode(TargetClusters clusters) implements TargetAction {
   /** Lets pods return to a Node whose drain was stopped half-way. */
   @Override
   public Optional<String> undo(LedgerEntry entry) {
-    return uncordon(entry);
+    return Cordon.uncordon(clusters.of(entry), entry);
   }
 
   /** Keeps a Node that is still unhealthy cordoned. */
   @Override
   public Optional<String> cleanUp(LedgerEntry entry, boolean healed) {
-    return healed ? uncordon(entry) : Optional.empty();
-  }
-
-  private Optional<String> uncordon(LedgerEntry entry) {
-    return Cordon.uncordon(clusters.of(entry), entry);
+    return healed ? undo(entry) : Optional.empty();
   }
 }

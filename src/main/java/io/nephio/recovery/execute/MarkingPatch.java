@@ -23,6 +23,13 @@ import java.util.function.Function;
  */
 record MarkingPatch(PatchContext context, String annotation) {
 
+  /** Returns a server-side apply that takes over the fields of other managers. */
+  static MarkingPatch applying(String manager, String annotation) {
+    PatchContext.Builder apply =
+        new PatchContext.Builder().withPatchType(PatchType.SERVER_SIDE_APPLY);
+    return new MarkingPatch(apply.withFieldManager(manager).withForce(true).build(), annotation);
+  }
+
   /** Checks the field manager too, because anybody can copy an annotation. */
   boolean isOn(HasMetadata object, String remediation) {
     return remediation.equals(getOrCreateAnnotations(object).get(annotation))

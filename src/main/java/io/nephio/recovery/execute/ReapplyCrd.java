@@ -6,8 +6,6 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.lifecycle.ExecutionProgress;
 import java.util.List;
@@ -26,13 +24,7 @@ record ReapplyCrd(TargetClusters clusters, Function<LedgerEntry, Optional<String
     implements TargetAction {
   private static final String REAPPLIED_BY = "recovery.nephio.io/reapplied-by";
   private static final MarkingPatch PATCH =
-      new MarkingPatch(
-          new PatchContext.Builder()
-              .withPatchType(PatchType.SERVER_SIDE_APPLY)
-              .withFieldManager("recovery-operator-crd")
-              .withForce(true)
-              .build(),
-          REAPPLIED_BY);
+      MarkingPatch.applying("recovery-operator-crd", REAPPLIED_BY);
 
   /** Its objects may delay the deletion for long, but nobody can create new ones. */
   private static final String DELETING = "it is being deleted";

@@ -3,8 +3,6 @@ package io.nephio.recovery.execute;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nephio.recovery.api.RemediationSpec;
 import io.nephio.recovery.api.RemediationStatus.Execution;
 import io.nephio.recovery.api.WellKnownNames;
@@ -25,13 +23,7 @@ import java.util.Objects;
 record RestartRollout(TargetClusters clusters) implements TargetAction {
   static final String RESTARTED_BY = "recovery.nephio.io/restarted-by";
   private static final MarkingPatch PATCH =
-      new MarkingPatch(
-          new PatchContext.Builder()
-              .withPatchType(PatchType.SERVER_SIDE_APPLY)
-              .withFieldManager("recovery-operator-restart")
-              .withForce(true)
-              .build(),
-          RESTARTED_BY);
+      MarkingPatch.applying("recovery-operator-restart", RESTARTED_BY);
 
   @Override
   public ExecutionProgress progress(KubernetesClient client, LedgerEntry entry) {
@@ -48,6 +40,8 @@ record RestartRollout(TargetClusters clusters) implements TargetAction {
       GenericKubernetesResource read, LedgerEntry entry) {
     Execution execution =
         Objects.requireNonNull(entry.status().execution(), "an execution was begun");
+    String at = restartedAt(entry.spec(), execution.startedAt()).toString();
+    Map<String, ?> metadata = Map.of("annotations", Map.of(WellKnownNames.RESTARTED_AT, at));
     return new GenericKubernetesResourceBuilder()
         .withApiVersion(read.getApiVersion())
         .withKind(read.getKind())
@@ -58,17 +52,7 @@ record RestartRollout(TargetClusters clusters) implements TargetAction {
         .withResourceVersion(read.getMetadata().getResourceVersion())
         .withAnnotations(Map.of(WellKnownNames.RESTARTED, "true", RESTARTED_BY, entry.name()))
         .endMetadata()
-        .addToAdditionalProperties(
-            "spec",
-            Map.of(
-                "template",
-                Map.of(
-                    "metadata",
-                    Map.of(
-                        "annotations",
-                        Map.of(
-                            WellKnownNames.RESTARTED_AT,
-                            restartedAt(entry.spec(), execution.startedAt()).toString())))))
+        .addToAdditionalProperties("spec", Map.of("template", Map.of("metadata", metadata)))
         .build();
   }
 

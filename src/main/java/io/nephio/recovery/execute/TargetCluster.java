@@ -2,11 +2,8 @@ package io.nephio.recovery.execute;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nephio.recovery.api.RemediationSpec;
-import io.nephio.recovery.clusters.Connections;
-import io.nephio.recovery.clusters.ProbeResult;
 import io.nephio.recovery.facts.ClusterRef;
 import io.nephio.recovery.ledger.Ledger;
-import java.time.Instant;
 import java.util.function.Function;
 
 /**
@@ -22,19 +19,6 @@ public sealed interface TargetCluster {
    * @param wrongCluster whether the kubeconfig leads to another cluster than the record names
    */
   record Shut(String why, boolean wrongCluster) implements TargetCluster {}
-
-  static TargetCluster of(RemediationSpec spec, Connections connections, Instant now) {
-    ClusterRef ref = Ledger.cluster(spec);
-    ProbeResult probe =
-        isManagement(spec) ? connections.management(now) : connections.probe(ref, now);
-    if (probe.client().isEmpty()) {
-      return new Shut("its cluster does not answer", false);
-    }
-    String decided = spec.cluster().kubeSystemUid();
-    return decided.isEmpty() || decided.equals(probe.kubeSystemUid())
-        ? new Open(probe.client().get())
-        : new Shut("the kubeconfig leads to another cluster", true);
-  }
 
   static boolean isManagement(RemediationSpec spec) {
     return Ledger.cluster(spec).equals(ClusterRef.MANAGEMENT) && spec.cluster().uid().isEmpty();

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -28,46 +27,43 @@ public record ManifestLog(
   @Override
   public Optional<List<ManifestChange>> latest(
       Cluster cluster, ObjectRef object, Predicate<ManifestChange> last) {
-    return read(cluster, (packages, place) -> changes(packages, place, object, last));
+    return read(cluster, editor -> changes(editor, object, last));
   }
 
   @Override
   public List<ObjectRef> references(Cluster cluster, ObjectRef object) {
-    return read(cluster, (packages, place) -> references(packages, place, object))
-        .orElse(List.of());
+    return read(cluster, editor -> references(editor, object)).orElse(List.of());
   }
 
   /** Returns none if there are no packages, and empty if they cannot be read now. */
-  private <T> Optional<List<T>> read(
-      Cluster cluster, BiFunction<PackageTree, PackageLocation.At, List<T>> reader) {
+  private <T> Optional<List<T>> read(Cluster cluster, Function<PackageEditor, List<T>> reader) {
     try {
       return Optional.of(
           places.of(cluster) instanceof PackageLocation.At place
-              ? open.apply(place).map(packages -> reader.apply(packages, place)).orElse(List.of())
+              ? open.apply(place)
+                  .map(tree -> reader.apply(new PackageEditor(tree, place)))
+                  .orElse(List.of())
               : List.of());
     } catch (UncheckedIOException e) {
       return Optional.empty();
     }
   }
 
-  private static List<ObjectRef> references(
-      PackageTree packages, PackageLocation.At place, ObjectRef object) {
-    return PackageEditor.manifests(object, packages, place).stream()
-        .flatMap(manifest -> packages.read(manifest.path()).stream())
+  private static List<ObjectRef> references(PackageEditor editor, ObjectRef object) {
+    return editor.manifests(object).stream()
+        .flatMap(manifest -> editor.packages().read(manifest.path()).stream())
         .flatMap(text -> ManifestReader.object(text, object).stream())
         .flatMap(manifest -> ReferencedObjects.of(object, manifest).stream())
         .toList();
   }
 
   private static List<ManifestChange> changes(
-      PackageTree packages,
-      PackageLocation.At place,
-      ObjectRef object,
-      Predicate<ManifestChange> last) {
-    List<ManifestLocation> manifests = PackageEditor.manifests(object, packages, place);
+      PackageEditor editor, ObjectRef object, Predicate<ManifestChange> last) {
+    List<ManifestLocation> manifests = editor.manifests(object);
     if (manifests.size() != 1 || manifests.get(0).entry().listed()) {
       return List.of();
     }
+    PackageTree packages = editor.packages();
     String path = manifests.get(0).path();
     List<ManifestChange> changes = new ArrayList<>();
     String expected =
@@ -91,19 +87,17 @@ public record ManifestLog(
     }
     return changes.isEmpty()
             || changes.get(0).created()
-            || isRevertible(changes.get(0), packages, place, object)
+            || isRevertible(changes.get(0), editor, object)
         ? List.copyOf(changes)
         : List.of();
   }
 
   /** Says so before anything is proposed. */
-  private static boolean isRevertible(
-      ManifestChange last, PackageTree packages, PackageLocation.At place, ObjectRef object) {
+  private static boolean isRevertible(ManifestChange last, PackageEditor editor, ObjectRef object) {
     PlannedAction act =
         new PlannedAction(
             Action.RevertManifest, object, Optional.empty(), List.of(), Optional.of(last.commit()));
-    return PackageEditor.of(act, place, there -> Optional.of(packages), Instant.EPOCH)
-        instanceof PackageEdit.Found;
+    return editor.of(act, Instant.EPOCH) instanceof PackageEdit.Found;
   }
 
   private static ManifestChange change(

@@ -187,16 +187,13 @@ public record PackageEditor(PackageTree packages, PackageLocation.At place) {
   }
 
   /** Returns the package that holds an object; empty unless exactly one does. */
-  public static Optional<String> packageOf(
-      ObjectRef object, PackageTree packages, PackageLocation.At place) {
-    List<String> found =
-        manifests(object, packages, place).stream().map(ManifestLocation::pkg).distinct().toList();
+  public Optional<String> packageOf(ObjectRef object) {
+    List<String> found = manifests(object).stream().map(ManifestLocation::pkg).distinct().toList();
     return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
   }
 
   /** Returns where the packages at a location hold an object. */
-  static List<ManifestLocation> manifests(
-      ObjectRef target, PackageTree packages, PackageLocation.At place) {
+  List<ManifestLocation> manifests(ObjectRef target) {
     return manifests(target, packages, manifest -> place.contains(manifest.path()));
   }
 
@@ -227,9 +224,9 @@ public record PackageEditor(PackageTree packages, PackageLocation.At place) {
     return false;
   }
 
-  private PackageEdit of(PlannedAction act, Instant now) {
+  PackageEdit of(PlannedAction act, Instant now) {
     ObjectRef target = act.manifest();
-    List<ManifestLocation> found = manifests(target, packages, place);
+    List<ManifestLocation> found = manifests(target);
     String where =
         place.repository() + (place.directory().isEmpty() ? "" : "/" + place.directory());
     if (found.isEmpty()) {

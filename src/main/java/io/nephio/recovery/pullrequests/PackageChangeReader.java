@@ -87,9 +87,8 @@ record PackageChangeReader(
                 manifests(cluster)
                     .flatMap(
                         object ->
-                            PackageEditor.packageOf(
-                                object, session.packages(repository, base.commit()), place)
-                                .stream())
+                            new PackageEditor(session.packages(repository, base.commit()), place)
+                                .packageOf(object).stream())
                     .findFirst()
                     .map(path -> new Folder(place.repository(), base.commit(), path)))
         .orElseThrow();

@@ -52,11 +52,12 @@ record PolicyPlan(Policy policy, Plan plan, List<ProposalDraft> drafts) {
       Plan plan,
       Ledger ledger,
       LocalRepositories repositories) {
-    RemediationSpec spec =
-        ledger
-            .find(proposal.id().name())
-            .map(LedgerEntry::spec)
-            .orElseGet(() -> spec(proposal, policy, plan, repositories));
+    RemediationSpec spec = ledger.find(proposal.id().name()).map(LedgerEntry::spec).orElse(null);
+    if (spec == null) {
+      PackageLocator locator = new PackageLocator(policy, GitServerAddresses.UNKNOWN);
+      PackageEdit edit = ProposalWriter.edit(proposal, locator, repositories::packages, plan.at());
+      spec = ProposalWriter.spec(proposal, policy, edit, plan.at());
+    }
     PackageLocation.At place = ProposalWriter.location(spec, policy);
     return ProposalWriter.draft(
         spec,
@@ -71,16 +72,5 @@ record PolicyPlan(Policy policy, Plan plan, List<ProposalDraft> drafts) {
             Optional.empty(),
             Optional.empty(),
             Optional.empty()));
-  }
-
-  private static RemediationSpec spec(
-      Decision.Propose proposal, Policy policy, Plan plan, LocalRepositories repositories) {
-    PackageEdit edit =
-        ProposalWriter.edit(
-            proposal,
-            new PackageLocator(policy, GitServerAddresses.UNKNOWN),
-            repositories::packages,
-            plan.at());
-    return ProposalWriter.spec(proposal, policy, edit, plan.at());
   }
 }

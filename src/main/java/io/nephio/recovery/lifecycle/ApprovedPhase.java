@@ -86,8 +86,8 @@ record ApprovedPhase(PhaseContext context) {
       return endWithoutAction(Phase.Superseded, "TargetGone", gone.why());
     }
     if (context.stable()) {
-      String since = context.healthyAgain();
-      return endWithoutAction(Phase.Superseded, "Healed", since);
+
+      return endWithoutAction(Phase.Superseded, "Healed", context.healthyAgain());
     }
     return context.reached(approval.executeBefore())
         ? expired(approval)

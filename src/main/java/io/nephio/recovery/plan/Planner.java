@@ -146,10 +146,10 @@ public final class Planner {
     Map<Finding, PlannedFinding> covered = new HashMap<>();
     for (Decision decision : all) {
       SymptomExplanation explanation = new SymptomExplanation(decision.incident());
-      decision
-          .incident()
-          .symptoms()
-          .forEach(f -> covered.put(f, toSymptom(decision, f, at, explanation)));
+      Optional<String> root = Optional.of(decision.id().name());
+      for (Finding f : decision.incident().symptoms()) {
+        covered.put(f, new PlannedFinding(f, f.isDue(at), root, explanation.because(f)));
+      }
     }
     findings.forEach(
         f ->
@@ -176,15 +176,6 @@ public final class Planner {
                 new IncidentPlanner(policy, ledger, planContext, context, breakers, findings),
                 open)
             .plan(due);
-  }
-
-  private static PlannedFinding toSymptom(
-      Decision decision, Finding finding, Instant at, SymptomExplanation explanation) {
-    return new PlannedFinding(
-        finding,
-        finding.isDue(at),
-        Optional.of(decision.id().name()),
-        explanation.because(finding));
   }
 
   /**

@@ -60,17 +60,15 @@ public record PorchDrafts(KubernetesClient management) {
 
   private Stream<String> references(GenericKubernetesResource repository) {
     String directory = text(repository, "spec", "git", "directory").replaceAll("^[./]+|/+$", "");
+    String folder = directory.isEmpty() ? "" : directory + "/";
     return BRANCHES.entrySet().stream()
         .flatMap(
             branch ->
                 revisions(repository, branch.getKey()).stream()
                     .map(
                         r ->
-                            branch.getValue()
-                                + (directory.isEmpty() ? "" : directory + "/")
-                                + text(r, "spec", "packageName")
-                                + "/"
-                                + text(r, "spec", "workspaceName")));
+                            text(r, "spec", "packageName") + "/" + text(r, "spec", "workspaceName"))
+                    .map(name -> branch.getValue() + folder + name));
   }
 
   private List<GenericKubernetesResource> revisions(

@@ -1,6 +1,5 @@
 package io.nephio.recovery.judge;
 
-import io.nephio.recovery.facts.Condition;
 import io.nephio.recovery.facts.Node;
 import io.nephio.recovery.facts.Owner;
 import io.nephio.recovery.facts.Pod;
@@ -76,22 +75,13 @@ final class CrashingNode {
 
   private void addNotStarted(Pod pod) {
     Instant since = context.notAfterNow(pod.unreadySince());
-    Optional<Condition> unready = pod.condition("Ready");
-    context
-        .topOwner(pod)
-        .ifPresent(
-            owner ->
-                add(
-                    pod,
-                    owner,
-                    since,
-                    since.plus(context.policy().podCrashThreshold().duration()),
-                    context
-                        .warning(pod.ref())
-                        .map(w -> Evidence.of(pod.ref(), w))
-                        .or(() -> unready.map(c -> Evidence.of(pod.ref(), c)))
-                        .stream()
-                        .toList()));
+    Instant due = since.plus(context.policy().podCrashThreshold().duration());
+    Optional<Evidence> seen =
+        context
+            .warning(pod.ref())
+            .map(w -> Evidence.of(pod.ref(), w))
+            .or(() -> pod.condition("Ready").map(c -> Evidence.of(pod.ref(), c)));
+    context.topOwner(pod).ifPresent(owner -> add(pod, owner, since, due, seen.stream().toList()));
   }
 
   private void add(Pod pod, Owner owner, Instant since, Instant due, List<Evidence> evidence) {

@@ -171,19 +171,10 @@ public final class ManifestReader {
 
   /** Returns when the pod template of a workload in a file was last restarted, if ever. */
   static Optional<Instant> restartedAt(String text, ObjectRef workload) {
+    Unstructured found = new Unstructured(object(text, workload).orElse(Map.of()));
+    Unstructured annotations = found.tree("spec", "template", "metadata", "annotations");
     try {
-      return object(text, workload)
-          .map(
-              found ->
-                  new Unstructured(found)
-                      .text(
-                          "spec",
-                          "template",
-                          "metadata",
-                          "annotations",
-                          WellKnownNames.RESTARTED_AT))
-          .filter(time -> !time.isEmpty())
-          .map(Instant::parse);
+      return annotations.string(WellKnownNames.RESTARTED_AT).map(Instant::parse);
     } catch (DateTimeParseException e) {
       return Optional.empty();
     }

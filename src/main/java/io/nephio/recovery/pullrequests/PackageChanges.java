@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Tells how the package of what fails was changed last. A pull request waits for that only a
@@ -49,19 +50,11 @@ public final class PackageChanges {
 
   /** Returns empty if it is unknown, or not known yet. */
   Optional<PackageChange> before(GitSession session, LedgerEntry entry, Policy policy) {
+    PackageLocator locator = new PackageLocator(policy, server);
+    Supplier<Optional<PackageChange>> read =
+        () -> new PackageChangeReader(session, entry, clusters.apply(entry), locator).read();
     CompletableFuture<Optional<PackageChange>> reading =
-        readings.computeIfAbsent(
-            entry.name(),
-            name ->
-                CompletableFuture.supplyAsync(
-                    () ->
-                        new PackageChangeReader(
-                                session,
-                                entry,
-                                clusters.apply(entry),
-                                new PackageLocator(policy, server))
-                            .read(),
-                    THREADS));
+        readings.computeIfAbsent(entry.name(), n -> CompletableFuture.supplyAsync(read, THREADS));
     try {
       return reading.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {

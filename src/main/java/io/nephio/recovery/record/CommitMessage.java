@@ -8,28 +8,15 @@ public final class CommitMessage {
   private CommitMessage() {}
 
   public static String text(RemediationSpec spec) {
+    RemediationSpec.PolicyRef policy = spec.policy();
     return PullRequestText.subject(spec)
-        + "\n\n"
-        + spec.reason()
-        + " since "
-        + spec.failingSince()
-        + ": "
-        + Markdown.commitText(spec.why())
-        + ".\n\n"
+        + "\n\n%s since %s: %s.\n\n"
+            .formatted(spec.reason(), spec.failingSince(), Markdown.commitText(spec.why()))
         + porch(spec)
-        + "Recovery-Fingerprint: "
-        + spec.fingerprint()
-        + "\nRecovery-Cluster: "
-        + spec.cluster().namespace()
-        + "/"
-        + spec.cluster().name()
-        + "\nRecovery-Policy: "
-        + spec.policy().namespace()
-        + "/"
-        + spec.policy().name()
-        + "@"
-        + spec.policy().generation()
-        + "\n";
+        + "Recovery-Fingerprint: %s\n".formatted(spec.fingerprint())
+        + "Recovery-Cluster: %s/%s\n".formatted(spec.cluster().namespace(), spec.cluster().name())
+        + "Recovery-Policy: %s/%s@%s\n"
+            .formatted(policy.namespace(), policy.name(), policy.generation());
   }
 
   /** Returns the line by which Porch assigns a commit to a package. */

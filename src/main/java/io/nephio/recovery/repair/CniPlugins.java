@@ -35,18 +35,14 @@ public final class CniPlugins {
    * new Node gets that revision too.
    */
   static Optional<Owner> withBrokenRevision(ClusterContext context) {
-    return failing(context).stream()
-        .filter(
-            failing -> {
-              List<String> ready =
-                  failing.controller().map(context::podsOf).orElse(List.of()).stream()
-                      .filter(Pod::isReady)
-                      .map(Pod::revision)
-                      .toList();
-              return !ready.isEmpty() && !ready.contains(failing.revision());
-            })
-        .findFirst()
-        .flatMap(Pod::controller);
+    for (Pod failing : failing(context)) {
+      List<Pod> pods = failing.controller().map(context::podsOf).orElse(List.of());
+      List<String> ready = pods.stream().filter(Pod::isReady).map(Pod::revision).toList();
+      if (!ready.isEmpty() && !ready.contains(failing.revision())) {
+        return failing.controller();
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the CNI plugin's pods that are not ready, one for each Node. */

@@ -41,15 +41,10 @@ public final class RemediationRequest {
    * check must stay until the Machine is gone.
    */
   static List<KubectlCommand> byHand(RemediationSpec spec, ObjectRef machine) {
-    Map<String, String> label =
-        Map.of(WellKnownNames.GROUP + "/by-hand", RemediationId.of(spec).name());
+    String name = RemediationId.of(spec).name();
+    Map<String, String> label = Map.of(WellKnownNames.GROUP + "/by-hand", name);
     ObjectRef check =
-        new ObjectRef(
-            machine.apiVersion(),
-            "MachineHealthCheck",
-            machine.namespace(),
-            RemediationId.of(spec).name(),
-            "");
+        new ObjectRef(machine.apiVersion(), "MachineHealthCheck", machine.namespace(), name, "");
     String version = machine.apiVersion().substring(machine.apiVersion().indexOf('/') + 1);
     return Stream.of(
             KubectlCommand.patch(

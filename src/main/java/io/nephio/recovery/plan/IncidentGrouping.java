@@ -170,14 +170,11 @@ final class IncidentGrouping {
 
   /** Pods of a DaemonSet alone are no incident, because they come back by themselves. */
   private Optional<Incident> incident(Collection<Finding> group) {
-    List<Finding> roots =
-        group.stream()
-            .filter(
-                f ->
-                    !f.reason().isPodFailure()
-                        || f.owner().filter(o -> o.kind().equals("DaemonSet")).isEmpty())
-            .toList();
-    return roots.stream()
+    return group.stream()
+        .filter(
+            f ->
+                !f.reason().isPodFailure()
+                    || f.owner().filter(o -> o.kind().equals("DaemonSet")).isEmpty())
         .min(
             Comparator.comparing((Finding f) -> !f.isDue(context.now()))
                 .thenComparing(pendingCauses::containsKey)

@@ -63,21 +63,16 @@ record EvictionRule(boolean inTurn) implements SafetyRule {
    */
   private static Optional<Objection> unreadyMember(
       ClusterContext context, List<Pod> evicted, Pod pod) {
-    return context
-        .topOwner(pod)
-        .flatMap(context::workload)
-        .filter(Workload::isStatefulSet)
-        .flatMap(
-            set ->
-                context.podsOf(set.owner()).stream()
-                    .filter(p -> !p.isReady() || p.deleting())
-                    .filter(p -> !evicted.contains(p))
-                    .findFirst()
-                    .flatMap(
-                        p ->
-                            Objection.later(
-                                "pod %s of %s is not ready: only one member at a time may be down"
-                                    .formatted(p.ref().name(), set.ref()))));
+    Optional<Workload> set =
+        context.topOwner(pod).flatMap(context::workload).filter(Workload::isStatefulSet);
+    for (Pod member : set.map(Workload::owner).map(context::podsOf).orElse(List.of())) {
+      if ((!member.isReady() || member.deleting()) && !evicted.contains(member)) {
+        return Objection.later(
+            "pod %s of %s is not ready: only one member at a time may be down"
+                .formatted(member.ref().name(), set.get().ref()));
+      }
+    }
+    return Optional.empty();
   }
 
   private static String name(ObjectRef object) {

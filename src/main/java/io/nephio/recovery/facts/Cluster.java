@@ -72,6 +72,10 @@ public record Cluster(
     return connectivity instanceof Connectivity.Reached && nodes instanceof Listing.Read;
   }
 
+  public Optional<Condition> failedInfrastructure() {
+    return infrastructureReady.filter(c -> c.status() == Condition.Status.False);
+  }
+
   /** Finds a Machine by uid, because a later one may have the same name. */
   public Optional<Machine> machine(String uid) {
     return machines.stream().filter(m -> m.ref().uid().equals(uid)).findFirst();

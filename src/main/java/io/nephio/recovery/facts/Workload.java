@@ -55,6 +55,11 @@ public record Workload(
         .isPresent();
   }
 
+  /** Returns a text like "1 of 2 pods of Deployment shop/web". */
+  public String readyPods() {
+    return ready + " of " + desired + " pods of " + ref;
+  }
+
   public Owner owner() {
     return Owner.of(ref);
   }

@@ -56,8 +56,7 @@ record ClusterJudge(ClusterContext context) {
 
   private Optional<Finding> infrastructure() {
     Cluster cluster = context.cluster();
-    Optional<Condition> notReady =
-        cluster.infrastructureReady().filter(c -> c.status() == Condition.Status.False);
+    Optional<Condition> notReady = cluster.failedInfrastructure();
     if (notReady.isPresent()) {
       return Optional.of(unready(cluster.object(), notReady, notReady.get().text()));
     }

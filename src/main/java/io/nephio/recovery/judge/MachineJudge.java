@@ -87,11 +87,7 @@ record MachineJudge(ClusterContext context) {
         !machine.controlPlane() && !context.cluster().clusterApi().initialized().orElse(true);
     if (machine.node().isPresent()
         || waitsForControlPlane
-        || context
-            .cluster()
-            .infrastructureReady()
-            .filter(c -> c.status() == Status.False)
-            .isPresent()
+        || context.cluster().failedInfrastructure().isPresent()
         || hasUnreadyNode(machine)) {
       return Optional.empty();
     }

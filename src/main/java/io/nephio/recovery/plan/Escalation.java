@@ -94,19 +94,17 @@ final class Escalation {
   }
 
   private String unansweredText(LedgerEntry entry, PlannedAction act) {
-    return "the power management of %s does not answer (%s, %s ago)"
-        .formatted(
-            HostReboot.hostOf(context, act).map(h -> h.ref().toString()).orElse("its host"),
-            entry.name(),
-            DurationText.text(Duration.between(Ledger.endedAt(entry), context.now())));
+    String host = HostReboot.hostOf(context, act).map(h -> h.ref().toString()).orElse("its host");
+    return "the power management of %s does not answer (%s)".formatted(host, nameAndAge(entry));
   }
 
   private String lastActionText(LedgerEntry entry) {
-    return "%s did not help (%s, %s ago): "
-        .formatted(
-            entry.spec().action(),
-            entry.name(),
-            DurationText.text(Duration.between(Ledger.endedAt(entry), context.now())));
+    return "%s did not help (%s): ".formatted(entry.spec().action(), nameAndAge(entry));
+  }
+
+  private String nameAndAge(LedgerEntry entry) {
+    Duration age = Duration.between(Ledger.endedAt(entry), context.now());
+    return entry.name() + ", " + DurationText.text(age) + " ago";
   }
 
   /** Returns the actions that have evidence, smallest first. */

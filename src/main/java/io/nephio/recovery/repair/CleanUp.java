@@ -64,8 +64,7 @@ public record CleanUp(Policy policy, ClusterContext context, ProtectedTargetRule
             .filter(workload -> workload.ready() < workload.desired());
     if (sick.isPresent()) {
       return Objection.later(
-          "%d of %d pods of %s are ready; left-over pods are deleted once that is repaired"
-              .formatted(sick.get().ready(), sick.get().desired(), sick.get().ref()));
+          sick.get().readyPods() + " are ready; left-over pods are deleted once that is repaired");
     }
     PlannedAction alone = new PlannedAction(Action.DeletePod, pod.ref(), Optional.empty());
     Approvals approvals = new Approvals(context.cluster(), alone, Optional.empty());

@@ -111,11 +111,7 @@ public final class PodDeletion implements Repair {
     if (workload.filter(w -> w.ready() >= w.desired()).isPresent()) {
       return Objection.never(
           "it has been replaced: "
-              + workload.get().ready()
-              + " of "
-              + workload.get().desired()
-              + " pods of "
-              + workload.get().ref()
+              + workload.get().readyPods()
               + " are ready; what is left may be removed by hand");
     }
     long failed =

@@ -80,7 +80,7 @@ public final class WorkloadRestart {
     Optional<Owner> owner = incident.root().owner();
     Optional<Workload> workload = owner.flatMap(context::workload);
     return workload
-        .map(w -> w.ready() + " of " + w.desired() + " pods of " + w.ref() + " ready; ")
+        .map(w -> w.readyPods() + " ready; ")
         .or(() -> owner.map(o -> o.kind() + " " + o.name() + " creates a new pod; "))
         .orElse("");
   }

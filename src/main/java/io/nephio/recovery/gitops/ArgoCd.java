@@ -157,7 +157,7 @@ final class ArgoCd implements GitOpsEngine {
     String project = named.isEmpty() ? "default" : named;
     return projects(kinds).stream()
         .filter(p -> p.getMetadata().getName().equals(project))
-        .filter(p -> SyncWindows.areClosed(p, application, query.at()))
+        .filter(p -> new SyncWindows(application).areClosed(p, query.at()))
         .map(p -> "the sync windows of its project " + project + " are closed now")
         .findFirst();
   }

@@ -25,19 +25,14 @@ import java.util.stream.Stream;
  * Tells when a project of Argo CD lets an Application sync by itself: outside of all windows that
  * deny it, and inside one that allows it if there is any.
  */
-final class SyncWindows {
+record SyncWindows(GenericKubernetesResource application) {
   private static final CronParser CRON =
       new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
 
-  private SyncWindows() {}
-
   /** Returns true also if a window cannot be read, because Argo CD does not sync then. */
-  static boolean areClosed(
-      GenericKubernetesResource project, GenericKubernetesResource application, Instant at) {
+  boolean areClosed(GenericKubernetesResource project, Instant at) {
     List<Map<String, Object>> windows =
-        list(project, "spec", "syncWindows").stream()
-            .filter(w -> concerns(w, application))
-            .toList();
+        list(project, "spec", "syncWindows").stream().filter(this::concerns).toList();
     try {
       List<Object> open =
           windows.stream().filter(w -> isOpen(w, at)).map(w -> w.get("kind")).toList();
@@ -50,8 +45,7 @@ final class SyncWindows {
   }
 
   /** A window names Applications, clusters and namespaces. One match is enough, or all must be. */
-  private static boolean concerns(
-      Map<String, Object> window, GenericKubernetesResource application) {
+  private boolean concerns(Map<String, Object> window) {
     List<Boolean> matches =
         Stream.of(
                 matches(window, "applications", application.getMetadata().getName()),

@@ -75,7 +75,7 @@ final class IncidentPlanner {
   private final PodStartRule podStart;
   private final ManifestRule manifests;
   private final BreakingChange breakingChange;
-  private final Instant now;
+  private final RemediationIds ids;
 
   IncidentPlanner(
       Policy policy,
@@ -92,7 +92,7 @@ final class IncidentPlanner {
     this.breakers = breakers;
     this.escalation = new Escalation(context, ledger, findings);
     this.budget = new RetryBudget(ledger, context.policy(), context.now());
-    this.now = context.now();
+    this.ids = new RemediationIds(policy, context);
     this.podStart = new PodStartRule(context);
     this.protectedTarget = new ProtectedTargetRule(planContext.operator());
     this.cleanUp = new CleanUp(policy, context, protectedTarget);
@@ -106,13 +106,11 @@ final class IncidentPlanner {
       return new Decision.Propose(incident, assessment.id(), act, why(assessment, ""));
     }
     PlannedAction none = PlannedAction.none(manualTarget(incident, act));
-    return assessment.objection().get() instanceof Verdict.Deferred deferred
+    Objection objection = assessment.objection().get();
+    return objection instanceof Verdict.Deferred deferred
         ? new Decision.Defer(incident, assessment.id(), act, deferred.why(), deferred.retryAt())
         : new Decision.Manual(
-            incident,
-            RemediationIds.of(policy, ledger, context, incident, none),
-            none,
-            before(assessment) + assessment.objection().get().why());
+            incident, ids.of(ledger, incident, none), none, before(assessment) + objection.why());
   }
 
   /** Counts a proposal of this pass against the retry budget of those that follow. */
@@ -203,7 +201,7 @@ final class IncidentPlanner {
       Incident incident, RemediationId id, NextAction next, Optional<Objection> objection) {}
 
   private Assessment assess(Incident incident, Optional<LedgerEntry> open) {
-    String fingerprint = RemediationIds.fingerprint(policy, context, incident);
+    String fingerprint = ids.fingerprint(incident);
     NextAction next =
         open.filter(e -> e.isCleanUp() || e.spec().action() == Action.RevertManifest)
             .map(e -> openAction(incident, e))
@@ -212,7 +210,7 @@ final class IncidentPlanner {
             .or(() -> breakingChange.action(incident, open))
             .orElseGet(() -> approved(incident, escalation.of(incident, fingerprint), open));
     PlannedAction act = next.plannedAction();
-    RemediationId id = RemediationIds.of(policy, ledger, context, incident, act);
+    RemediationId id = ids.of(ledger, incident, act);
     List<Objection> objections = new ArrayList<>(objections(incident, act, id, open));
     if (open.isEmpty()) {
       objections.addAll(objectionsToOpening(incident, act, id));
@@ -342,7 +340,7 @@ final class IncidentPlanner {
 
   private Optional<Objection> expired(RemediationId id) {
     PolicyDuration window = context.policy().retryWindow();
-    long unmerged = ledger.countUnmerged(id.fingerprint(), window.duration(), now);
+    long unmerged = ledger.countUnmerged(id.fingerprint(), window.duration(), context.now());
     return unmerged < 2
         ? Optional.empty()
         : Objection.never(
@@ -379,7 +377,7 @@ final class IncidentPlanner {
       return Optional.empty();
     }
     PolicyDuration cooldown = context.policy().stormCooldown();
-    Duration over = cooldown.duration().minus(Duration.between(now, until.get()));
+    Duration over = cooldown.duration().minus(Duration.between(context.now(), until.get()));
     return Objection.later(
         "too many failed at once until %s ago; stormCooldown %s lasts until %s"
             .formatted(DurationText.text(over), cooldown, until.get()),
@@ -387,14 +385,16 @@ final class IncidentPlanner {
   }
 
   private Optional<Objection> snooze(RemediationId id, PlannedAction act) {
-    Optional<LedgerEntry> rejected = ledger.activeRejection(id.lineage(), act.reverts(), now);
+    Optional<LedgerEntry> rejected =
+        ledger.activeRejection(id.lineage(), act.reverts(), context.now());
     if (rejected.isEmpty()) {
       return Optional.empty();
     }
     Instant until = Ledger.snoozedUntil(rejected.get());
     return Objection.later(
         "rejected as %s; proposed again in %s if still failing"
-            .formatted(rejected.get().name(), DurationText.text(Duration.between(now, until))),
+            .formatted(
+                rejected.get().name(), DurationText.text(Duration.between(context.now(), until))),
         until);
   }
 }

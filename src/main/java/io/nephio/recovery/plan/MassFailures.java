@@ -126,7 +126,7 @@ record MassFailures(Policy policy, ClusterContext context, Breakers breakers) {
             Optional.empty());
     return new Decision.Manual(
         mass,
-        RemediationIds.mass(policy, context, object),
+        new RemediationIds(policy, context).mass(object),
         PlannedAction.none(object),
         text + ": so many at once have a common cause; nothing is proposed" + quorum(incidents));
   }

@@ -50,12 +50,13 @@ record OpenRemediations(
 
   /** Returns the remediation that is open for this failure or for a symptom of the same object. */
   Optional<LedgerEntry> of(Incident incident) {
+    RemediationIds ids = new RemediationIds(policy, context);
     return Stream.concat(
-            Stream.of(RemediationIds.fingerprint(policy, context, incident)),
+            Stream.of(ids.fingerprint(incident)),
             incident.symptoms().stream()
                 .filter(f -> f.reason().failureClass().isPresent() && !f.reason().gates())
                 .filter(f -> isAboutSameObject(incident, f))
-                .map(f -> RemediationIds.fingerprint(policy, context, f)))
+                .map(ids::fingerprint))
         .distinct()
         .flatMap(f -> entries.stream().filter(e -> e.spec().fingerprint().equals(f)))
         .findFirst();
@@ -197,10 +198,10 @@ record OpenRemediations(
 
   /** Returns the finding about the failure that the remediation is for. Prefers one that is due. */
   private Optional<Finding> finding(LedgerEntry entry) {
+    RemediationIds ids = new RemediationIds(policy, context);
     return findings.stream()
         .filter(f -> f.reason().failureClass().equals(Optional.of(entry.spec().failureClass())))
-        .filter(
-            f -> RemediationIds.fingerprint(policy, context, f).equals(entry.spec().fingerprint()))
+        .filter(f -> ids.fingerprint(f).equals(entry.spec().fingerprint()))
         .min(Comparator.comparing((Finding f) -> !f.isDue(context.now())));
   }
 }

@@ -16,14 +16,11 @@ import io.nephio.recovery.repair.OrphanNodeRule;
 import java.util.Optional;
 
 /** Derives the IDs of remediations from the failing object, its owner and the kind of failure. */
-final class RemediationIds {
+record RemediationIds(Policy policy, ClusterContext context) {
   private static final String LEFT_OVERS = "LeftOvers";
 
-  private RemediationIds() {}
-
-  static RemediationId of(
-      Policy policy, Ledger ledger, ClusterContext context, Incident incident, PlannedAction act) {
-    String fingerprint = fingerprint(policy, context, incident);
+  RemediationId of(Ledger ledger, Incident incident, PlannedAction act) {
+    String fingerprint = fingerprint(incident);
     boolean leftOvers = OrphanNodeRule.isOrphan(context, incident.root());
     return RemediationId.of(
         fingerprint,
@@ -33,7 +30,7 @@ final class RemediationIds {
         leftOvers ? context.cluster().object() : act.target());
   }
 
-  static RemediationId mass(Policy policy, ClusterContext context, ObjectRef object) {
+  RemediationId mass(ObjectRef object) {
     return RemediationId.of(
         RemediationId.fingerprint(
             policy, context.cluster(), IncidentGrouping.identity(object), "Mass"),
@@ -43,7 +40,7 @@ final class RemediationIds {
         object);
   }
 
-  static String fingerprint(Policy policy, ClusterContext context, Incident incident) {
+  String fingerprint(Incident incident) {
     Finding root = incident.root();
     if (OrphanNodeRule.isOrphan(context, root)) {
       return RemediationId.fingerprint(policy, context.cluster(), "", LEFT_OVERS);
@@ -53,10 +50,10 @@ final class RemediationIds {
         .filter(m -> root.reason().gates())
         .map(m -> IncidentGrouping.identity(m.ref()))
         .map(id -> RemediationId.fingerprint(policy, context.cluster(), id, kind(root)))
-        .orElseGet(() -> fingerprint(policy, context, root));
+        .orElseGet(() -> fingerprint(root));
   }
 
-  static String fingerprint(Policy policy, ClusterContext context, Finding finding) {
+  String fingerprint(Finding finding) {
     return RemediationId.fingerprint(
         policy, context.cluster(), IncidentGrouping.identity(context, finding), kind(finding));
   }

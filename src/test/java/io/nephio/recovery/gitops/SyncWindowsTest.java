@@ -86,13 +86,13 @@ class SyncWindowsTest {
         windows.replaceAll(
             "(\\w+) ([^;]+) (\\w+)(; |$)",
             "{kind: $1, schedule: '$2', duration: $3, " + fields.replace("$", "") + "},");
-    return SyncWindows.areClosed(
-        Serialization.unmarshal(
-            "apiVersion: argoproj.io/v1alpha1\nkind: AppProject\nspec: {syncWindows: ["
-                + list
-                + "]}",
-            GenericKubernetesResource.class),
-        SMF,
-        SATURDAY);
+    return new SyncWindows(SMF)
+        .areClosed(
+            Serialization.unmarshal(
+                "apiVersion: argoproj.io/v1alpha1\nkind: AppProject\nspec: {syncWindows: ["
+                    + list
+                    + "]}",
+                GenericKubernetesResource.class),
+            SATURDAY);
   }
 }

@@ -52,4 +52,8 @@ public record PlannedAction(
   public static PlannedAction none(ObjectRef target) {
     return new PlannedAction(Action.None, target, Optional.empty());
   }
+
+  public static PlannedAction revert(ObjectRef target, Optional<RevertedCommit> commit) {
+    return new PlannedAction(Action.RevertManifest, target, Optional.empty(), List.of(), commit);
+  }
 }

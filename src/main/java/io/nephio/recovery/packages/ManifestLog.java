@@ -1,6 +1,5 @@
 package io.nephio.recovery.packages;
 
-import io.nephio.recovery.api.Action;
 import io.nephio.recovery.api.RevertedCommit;
 import io.nephio.recovery.facts.Cluster;
 import io.nephio.recovery.facts.ListText;
@@ -94,9 +93,7 @@ public record ManifestLog(
 
   /** Says so before anything is proposed. */
   private static boolean isRevertible(ManifestChange last, PackageEditor editor, ObjectRef object) {
-    PlannedAction act =
-        new PlannedAction(
-            Action.RevertManifest, object, Optional.empty(), List.of(), Optional.of(last.commit()));
+    PlannedAction act = PlannedAction.revert(object, Optional.of(last.commit()));
     return editor.of(act, Instant.EPOCH) instanceof PackageEdit.Found;
   }
 

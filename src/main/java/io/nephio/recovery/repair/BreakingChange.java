@@ -1,6 +1,5 @@
 package io.nephio.recovery.repair;
 
-import io.nephio.recovery.api.Action;
 import io.nephio.recovery.api.RemediationSpec;
 import io.nephio.recovery.api.RevertedCommit;
 import io.nephio.recovery.facts.ListText;
@@ -168,10 +167,7 @@ public record BreakingChange(ManifestHistory history, ClusterContext context, Le
   }
 
   private static NextAction revert(Workload workload, Optional<RevertedCommit> commit) {
-    return new NextAction(
-        new PlannedAction(
-            Action.RevertManifest, workload.ref(), Optional.empty(), List.of(), commit),
-        "");
+    return new NextAction(PlannedAction.revert(workload.ref(), commit), "");
   }
 
   private boolean isOwn(ManifestChange change) {

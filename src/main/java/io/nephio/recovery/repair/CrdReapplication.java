@@ -94,6 +94,6 @@ final class CrdReapplication implements Repair {
 
   @Override
   public ActionEvent event(RemediationSpec spec) {
-    return new ActionEvent("CrdReapplied", ActionEvent.object(spec.target()) + " applied again");
+    return new ActionEvent("CrdReapplied", ActionEvent.object(spec) + " applied again");
   }
 }

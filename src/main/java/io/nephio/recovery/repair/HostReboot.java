@@ -154,6 +154,6 @@ public final class HostReboot implements Repair {
   public ActionEvent event(RemediationSpec spec) {
     return new ActionEvent(
         "MachineRebooted",
-        "the host of " + ActionEvent.object(spec.target()) + " switched off and on by Metal3");
+        "the host of " + ActionEvent.object(spec) + " switched off and on by Metal3");
   }
 }

@@ -105,7 +105,6 @@ final class ManifestReversion implements Repair {
   @Override
   public ActionEvent event(RemediationSpec spec) {
     return new ActionEvent(
-        "ManifestReverted",
-        "the last change to " + ActionEvent.object(spec.target()) + " reverted");
+        "ManifestReverted", "the last change to " + ActionEvent.object(spec) + " reverted");
   }
 }

@@ -203,7 +203,6 @@ public final class NodeDrain implements Repair {
 
   @Override
   public ActionEvent event(RemediationSpec spec) {
-    return new ActionEvent(
-        "NodeDrained", ActionEvent.object(spec.target()) + " cordoned and drained");
+    return new ActionEvent("NodeDrained", ActionEvent.object(spec) + " cordoned and drained");
   }
 }

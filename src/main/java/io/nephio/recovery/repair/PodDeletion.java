@@ -192,7 +192,6 @@ public final class PodDeletion implements Repair {
 
   @Override
   public ActionEvent event(RemediationSpec spec) {
-    return new ActionEvent(
-        "PodDeleted", ActionEvent.object(spec.target()) + " deleted by eviction");
+    return new ActionEvent("PodDeleted", ActionEvent.object(spec) + " deleted by eviction");
   }
 }

@@ -124,7 +124,6 @@ final class PodsRestart implements Repair {
   @Override
   public ActionEvent event(RemediationSpec spec) {
     return new ActionEvent(
-        "PodsRestarted",
-        "stalled pods of " + ActionEvent.object(spec.target()) + " evicted one by one");
+        "PodsRestarted", "stalled pods of " + ActionEvent.object(spec) + " evicted one by one");
   }
 }

@@ -113,6 +113,6 @@ final class RolloutRestart implements Repair {
 
   @Override
   public ActionEvent event(RemediationSpec spec) {
-    return new ActionEvent("RolloutRestarted", ActionEvent.object(spec.target()) + " restarted");
+    return new ActionEvent("RolloutRestarted", ActionEvent.object(spec) + " restarted");
   }
 }

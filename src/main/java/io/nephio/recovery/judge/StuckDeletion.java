@@ -50,12 +50,10 @@ record StuckDeletion(ClusterContext context, Machine machine) {
   }
 
   private List<Condition> stages() {
-    List<Condition> stages = new ArrayList<>();
-    machine.condition("Deleting", Status.True).ifPresent(stages::add);
-    for (String type : STAGES) {
-      machine.condition(type, Status.False).ifPresent(stages::add);
-    }
-    return stages;
+    return Stream.concat(
+            machine.condition("Deleting", Status.True).stream(),
+            STAGES.stream().flatMap(type -> machine.condition(type, Status.False).stream()))
+        .toList();
   }
 
   private String blockers(List<Condition> stages) {

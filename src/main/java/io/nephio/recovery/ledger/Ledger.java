@@ -313,7 +313,7 @@ public final class Ledger {
     return byFingerprint.getOrDefault(fingerprint, List.of());
   }
 
-  private List<LedgerEntry> withLineage(String lineage) {
+  public List<LedgerEntry> withLineage(String lineage) {
     return byLineage.getOrDefault(lineage, List.of());
   }
 }

@@ -163,9 +163,8 @@ record ClusterPlanner(
       }
     }
     String lineage = RemediationIds.lineage(context, incident);
-    return ledger.entries().stream()
+    return ledger.withLineage(lineage).stream()
         .filter(e -> e.status().phase().open())
-        .filter(e -> e.spec().lineage().equals(lineage))
         .filter(e -> e.spec().action() != Action.None)
         .map(LedgerEntry::name)
         .findFirst();

@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Tells how often this was proposed before, and how the last time ended: what a reviewer most wants
@@ -41,8 +40,10 @@ final class HistorySection {
    */
   static Optional<String> text(RemediationSpec spec, Ledger ledger, String repository) {
     List<LedgerEntry> before =
-        earlier(spec, ledger)
+        ledger.withLineage(spec.lineage()).stream()
+            .filter(e -> e.spec().proposedAt().isBefore(spec.proposedAt()))
             .filter(e -> e.spec().proposedAt().isAfter(spec.proposedAt().minus(WINDOW)))
+            .sorted(Comparator.comparing(e -> e.spec().proposedAt()))
             .toList();
     if (before.isEmpty()) {
       return Optional.empty();
@@ -57,14 +58,6 @@ final class HistorySection {
             + pullRequestLink(last, repository).map(number -> number + ", ").orElse("")
             + outcome(last)
             + ".");
-  }
-
-  /** Returns the earlier remediations of the same lineage, the latest last. */
-  static Stream<LedgerEntry> earlier(RemediationSpec spec, Ledger ledger) {
-    return ledger.entries().stream()
-        .filter(e -> e.spec().lineage().equals(spec.lineage()))
-        .filter(e -> e.spec().proposedAt().isBefore(spec.proposedAt()))
-        .sorted(Comparator.comparing((LedgerEntry e) -> e.spec().proposedAt()));
   }
 
   private static String where(RemediationSpec spec) {

@@ -8,10 +8,7 @@ import java.util.List;
  * Finds what the CRD of an earlier release lacks. An API server with that CRD refuses such a field,
  * or drops it without a word.
  */
-public final class SchemaGaps {
-  private final List<String> found = new ArrayList<>();
-
-  private SchemaGaps() {}
+public record SchemaGaps(List<String> found) {
 
   /**
    * Returns the missing fields by their path, and the missing values, like {@code
@@ -20,7 +17,7 @@ public final class SchemaGaps {
    * @param served the schema of this kind that an API server has, as OpenAPI
    */
   public static List<String> of(String kind, Unstructured served) {
-    SchemaGaps gaps = new SchemaGaps();
+    SchemaGaps gaps = new SchemaGaps(new ArrayList<>());
     gaps.compare("", ResourceKinds.schema(kind), served);
     return gaps.found;
   }

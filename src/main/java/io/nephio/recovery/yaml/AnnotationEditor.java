@@ -42,7 +42,7 @@ public final class AnnotationEditor {
       }
       return new EditResult.Edited(edited);
     } catch (UneditableYamlException e) {
-      return new EditResult.Refused(e.why());
+      return new EditResult.Refused(String.valueOf(e.getMessage()));
     } catch (InvalidYamlException e) {
       return new EditResult.Refused(
           text.contains("{{")

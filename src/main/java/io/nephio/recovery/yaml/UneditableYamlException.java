@@ -5,8 +5,4 @@ final class UneditableYamlException extends RuntimeException {
   UneditableYamlException(String why) {
     super(why, null, false, false);
   }
-
-  String why() {
-    return String.valueOf(getMessage());
-  }
 }

@@ -20,6 +20,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <josdk.version>5.2.3</josdk.version>
     <fabric8.version>7.5.2</fabric8.version>
+    <httpcore.version>5.4.4</httpcore.version>
     <jgit.version>7.8.1.202611041320-r</jgit.version>
     <micrometer.version>1.17.2</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
@@ -117,6 +118,11 @@
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-httpclient-jdk</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.httpcomponents.core5</groupId>
+      <artifactId>httpcore5-h2</artifactId>
+      <version>${httpcore.version}</version>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>

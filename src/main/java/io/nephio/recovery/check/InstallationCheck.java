@@ -107,8 +107,7 @@ public record InstallationCheck(
   }
 
   private Fleet readClusters(Connections connections, Instant now) {
-    FleetSnapshot read =
-        new FleetReader(management, connections, (clusters, all) -> {}).readConnections(now);
+    FleetSnapshot read = new FleetReader(connections, (clusters, all) -> {}).readConnections(now);
     if (read instanceof FleetSnapshot.Seen seen) {
       return seen.fleet();
     }

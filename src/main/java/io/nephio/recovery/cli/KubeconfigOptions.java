@@ -3,15 +3,10 @@ package io.nephio.recovery.cli;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.utils.Utils;
-import io.nephio.recovery.clusters.ApiServerHttpClients;
 import io.nephio.recovery.clusters.MergeUserAgent;
 import java.io.File;
-import java.net.http.HttpClient;
+import java.security.Security;
 import java.util.List;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -76,6 +71,9 @@ final class KubeconfigOptions {
   }
 
   private static KubernetesClient connect(Config config) {
+    // Each client encrypts its private key with a password that it has just made up, and decrypts
+    // it again, all in memory. With 10,000 rounds, that is most of the work of creating one.
+    Security.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
     // HTTP/2 would turn a 401 into a broken connection on Java 17.
     config.setHttp2Disable(true);
     boolean hasCertificate =
@@ -87,25 +85,8 @@ final class KubeconfigOptions {
     config.setUserAgent(MergeUserAgent.NAME);
     return new KubernetesClientBuilder()
         .withConfig(config)
-        .withHttpClientFactory(new ShortLivedThreads())
         .withHttpClientBuilderConsumer(MergeUserAgent::install)
         .build();
-  }
-
-  /** Lets idle threads end soon. The client keeps those of each burst for a minute. */
-  private static final class ShortLivedThreads extends ApiServerHttpClients {
-    @Override
-    protected HttpClient.Builder createNewHttpClientBuilder() {
-      return HttpClient.newBuilder()
-          .executor(
-              new ThreadPoolExecutor(
-                  0,
-                  Integer.MAX_VALUE,
-                  1,
-                  TimeUnit.SECONDS,
-                  new SynchronousQueue<>(),
-                  Utils.daemonThreadFactory(this)));
-    }
   }
 
   private Config read(String path) {

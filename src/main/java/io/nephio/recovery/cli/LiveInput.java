@@ -94,7 +94,7 @@ final class LiveInput {
 
   private Fleet fleet(ManagementScope scope, Instant now) {
     try (Connections connections = new Connections(management)) {
-      FleetSnapshot read = new FleetReader(management, connections, this::show).read(scope, now);
+      FleetSnapshot read = new FleetReader(connections, this::show).read(scope, now);
       if (read instanceof FleetSnapshot.Seen seen) {
         return seen.fleet();
       }

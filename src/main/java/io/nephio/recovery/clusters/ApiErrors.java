@@ -3,6 +3,8 @@ package io.nephio.recovery.clusters;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nephio.recovery.api.FieldLimits;
 import io.nephio.recovery.facts.Connectivity;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
@@ -10,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
 /** Classifies connection errors by their root cause. */
@@ -49,9 +52,12 @@ public final class ApiErrors {
     if (isUnknownHost(root)) {
       return "its host name cannot be resolved";
     }
-    if (root instanceof ClosedChannelException) {
-      // Java connects a second time, and then forgets why it could not the first time.
+    if (root instanceof ConnectException || root instanceof ClosedChannelException) {
+      // Java's own client connects a second time, and then forgets why it could not the first time.
       return "cannot connect";
+    }
+    if (root instanceof SocketTimeoutException || root instanceof TimeoutException) {
+      return "no answer in time";
     }
     if (root instanceof InterruptedException) {
       return "the operator is being stopped";

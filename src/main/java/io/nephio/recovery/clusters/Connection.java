@@ -1,10 +1,12 @@
 package io.nephio.recovery.clusters;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.nephio.recovery.facts.Connectivity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,23 +19,26 @@ import org.jspecify.annotations.Nullable;
 final class Connection implements AutoCloseable {
   private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
+  /** A hundred threads at once would leave no processor time to those that read the answers. */
+  private static final Semaphore RELOADS = new Semaphore(4);
+
   private final KubeconfigSecret secret;
-  private final WorkloadClients clients;
+  private final KubernetesSerialization parser;
   private @Nullable KubernetesClient client;
   private String kubeconfig = "";
   private Instant readAt = Instant.MIN;
   private @Nullable Instant failingSince;
   private boolean isDead;
 
-  Connection(KubeconfigSecret secret, WorkloadClients clients) {
+  Connection(KubeconfigSecret secret, KubernetesSerialization parser) {
     this.secret = secret;
-    this.clients = clients;
+    this.parser = parser;
   }
 
   synchronized ProbeResult probe(Instant now) {
     if (isDead && client != null) {
       disconnect();
-      client = clients.create(Kubeconfig.config(kubeconfig));
+      client = ApiServerClients.create(Kubeconfig.config(kubeconfig), parser);
     }
     isDead = false;
     boolean reads = client == null || !now.isBefore(readAt.plus(MAX_AGE));
@@ -62,16 +67,12 @@ final class Connection implements AutoCloseable {
     isDead = true;
   }
 
-  /**
-   * Reads the kubeconfig, of a few clusters at a time. A hundred at once would open a hundred
-   * connections to the management cluster.
-   */
   private Optional<Connectivity> reload(Instant now) {
-    clients.slots().acquireUninterruptibly();
+    RELOADS.acquireUninterruptibly();
     try {
       return reloadKubeconfig(now);
     } finally {
-      clients.slots().release();
+      RELOADS.release();
     }
   }
 
@@ -87,7 +88,7 @@ final class Connection implements AutoCloseable {
     }
     disconnect();
     try {
-      client = clients.create(Kubeconfig.config(text));
+      client = ApiServerClients.create(Kubeconfig.config(text), parser);
       kubeconfig = text;
       return Optional.empty();
     } catch (IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package io.nephio.recovery.clusters;
 
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.RequestConfig;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
@@ -14,34 +15,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The connections to the workload clusters, made from the Secrets that Cluster API keeps for them,
- * and the existing connection to the management cluster.
+ * and one to the management cluster.
  *
  * <p>Their clients never retry a request. An automatic retry after a lost answer would not check
  * what the first request has done, and would escape the code that decides who may still act.
  */
 public final class Connections implements AutoCloseable {
+  private final KubernetesClient retrying;
   private final KubernetesClient management;
-  private final WorkloadClients clients;
   private final Map<ClusterRef, Connection> connections = new ConcurrentHashMap<>();
   private final Set<ClusterRef> reached = ConcurrentHashMap.newKeySet();
   private Instant answeringSince = Instant.MIN;
   private @Nullable Instant failingSince;
 
-  public Connections(KubernetesClient management) {
-    this.management = withoutRetries(management);
-    clients = new WorkloadClients(management.getKubernetesSerialization());
-  }
-
-  /**
-   * Shares the connections of the given client. The clients of the workload clusters do not retry
-   * either.
-   */
-  private static KubernetesClient withoutRetries(KubernetesClient client) {
+  /** Connects to the management cluster as this client does. */
+  public Connections(KubernetesClient model) {
+    Config config = model.getConfiguration();
     RequestConfig once =
-        new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
-            .withRequestRetryBackoffLimit(0)
-            .build();
-    return client.newClient(once).adapt(KubernetesClient.class);
+        new RequestConfigBuilder(config.getRequestConfig()).withRequestRetryBackoffLimit(0).build();
+    retrying = ApiServerClients.create(config, model.getKubernetesSerialization());
+    management = retrying.newClient(once).adapt(KubernetesClient.class);
   }
 
   /** Probes the cluster now. A cluster that does not answer costs a few seconds, never more. */
@@ -49,7 +42,11 @@ public final class Connections implements AutoCloseable {
     ProbeResult answer =
         connections
             .computeIfAbsent(
-                cluster, c -> new Connection(new KubeconfigSecret(management, c), clients))
+                cluster,
+                c ->
+                    new Connection(
+                        new KubeconfigSecret(management, c),
+                        management.getKubernetesSerialization()))
             .probe(now);
     Optional<Instant> others = othersAnswerSince(cluster, answer.client().isPresent(), now);
     return answer.connectivity() instanceof Connectivity.Unreachable lost
@@ -92,6 +89,11 @@ public final class Connections implements AutoCloseable {
     return management;
   }
 
+  /** Returns a client of the management cluster that does retry, for all but the acts. */
+  public KubernetesClient retrying() {
+    return retrying;
+  }
+
   /** Probes the management cluster now. */
   public synchronized ProbeResult management(Instant now) {
     Instant since = failingSince == null ? now : failingSince;
@@ -114,5 +116,6 @@ public final class Connections implements AutoCloseable {
   @Override
   public void close() {
     retain(Set.of());
+    management.close();
   }
 }

@@ -20,8 +20,8 @@ final class Kubeconfig {
   private Kubeconfig() {}
 
   /**
-   * Returns settings for a client that reports errors at once. HTTP/2 would turn a 401 into a
-   * broken connection on Java 17, and retries would hide a dead server for 20 s.
+   * Returns settings for a client that reports errors at once: retries would hide a dead server for
+   * 20 s.
    *
    * @throws IllegalArgumentException without any of the text, which contains a credential
    */
@@ -37,7 +37,6 @@ final class Kubeconfig {
       // Without a context, the client would connect as if there were no kubeconfig.
       throw new IllegalArgumentException("it has no current context");
     }
-    config.setHttp2Disable(true);
     return new ConfigBuilder(config)
         .withUserAgent(MergeUserAgent.NAME)
         .withRequestRetryBackoffLimit(0)

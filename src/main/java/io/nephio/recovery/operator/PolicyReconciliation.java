@@ -9,6 +9,7 @@ import io.nephio.recovery.api.Remediation;
 import io.nephio.recovery.api.RemediationSpec;
 import io.nephio.recovery.clusters.ApiErrors;
 import io.nephio.recovery.facts.Cluster;
+import io.nephio.recovery.facts.ClusterRef;
 import io.nephio.recovery.facts.Connectivity;
 import io.nephio.recovery.facts.Fleet;
 import io.nephio.recovery.facts.Policy;
@@ -121,6 +122,11 @@ final class PolicyReconciliation {
 
   private Result withoutFleet(
       PolicyStatus status, String why, Ledger ledger, GitSessionProvider.Access access) {
+    if (services.crds().gap().isEmpty() && services.fleet().isStarting(ClusterRef.MANAGEMENT)) {
+      // The first lists of a start are worth no warning.
+      return new Result(
+          object.status(), Optional.empty(), history, new Plan.Next(WAIT_FOR_INFORMERS, why));
+    }
     List<Condition> all = conditions.of(access, ledger, NO_CLUSTERS, NO_CLUSTERS);
     all.add(conditions.clustersNotRead(why));
     return new Result(

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,14 +20,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReconcileTrigger<P extends HasMetadata> implements AutoCloseable {
   private static final Duration BURST_DELAY = Duration.ofMillis(50);
+  private static final Duration LATER = Duration.ofSeconds(5);
+  private static final Duration LONGEST_HOLD = Duration.ofSeconds(3);
 
   private final Duration minInterval;
   private final Function<IndexerResourceCache<P>, Stream<P>> affected;
   private final SimpleInboundEventSource<P> source;
   private final ScheduledExecutorService timer;
   private final AtomicBoolean pending = new AtomicBoolean();
+  private final AtomicBoolean pendingLater = new AtomicBoolean();
   private volatile @Nullable IndexerResourceCache<P> resources;
   private volatile long last;
+  private volatile BooleanSupplier moreIsComing = () -> false;
 
   /**
    * Creates a trigger.
@@ -48,6 +53,7 @@ final class ReconcileTrigger<P extends HasMetadata> implements AutoCloseable {
   }
 
   void trigger() {
+    pendingLater.set(false);
     if (pending.compareAndSet(false, true)) {
       long rest = minInterval.toNanos() - (System.nanoTime() - last);
       var unused =
@@ -55,7 +61,23 @@ final class ReconcileTrigger<P extends HasMetadata> implements AutoCloseable {
     }
   }
 
+  /** Triggers within a few seconds, for a change that nobody waits for. */
+  void triggerLater() {
+    if (pendingLater.compareAndSet(false, true)) {
+      var unused = timer.schedule(this::trigger, LATER.toNanos(), TimeUnit.NANOSECONDS);
+    }
+  }
+
+  /** Triggers seldom while more changes are sure to come, and at once when they have. */
+  void holdWhile(BooleanSupplier moreIsComing) {
+    this.moreIsComing = moreIsComing;
+  }
+
   private void run() {
+    if (System.nanoTime() - last < LONGEST_HOLD.toNanos() && moreIsComing.getAsBoolean()) {
+      var unused = timer.schedule(this::run, BURST_DELAY.toNanos(), TimeUnit.NANOSECONDS);
+      return;
+    }
     last = System.nanoTime();
     pending.set(false);
     IndexerResourceCache<P> known = resources;

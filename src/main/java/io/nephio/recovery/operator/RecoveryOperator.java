@@ -57,8 +57,14 @@ public final class RecoveryOperator implements AutoCloseable {
   private final SharedServices services;
   private final LeaderElection election;
 
+  /**
+   * Wires the parts.
+   *
+   * @param client serves the SDK, which watches by WebSockets, and the Lease, which must not wait
+   *     for the lists of a fleet
+   */
   private RecoveryOperator(
-      KubernetesClient management,
+      KubernetesClient client,
       Settings settings,
       MeterRegistry meters,
       Runnable lost,
@@ -68,25 +74,27 @@ public final class RecoveryOperator implements AutoCloseable {
     trigger =
         new ReconcileTrigger<>(
             "changes", CHANGES_INTERVAL, policies -> policies.list().filter(shard::isNamedBy));
+    connections = new Connections(client);
+    KubernetesClient management = connections.retrying();
     clock = ServerClock.start(management, localClock);
-    connections = new Connections(management);
     Metrics metrics = new Metrics(meters);
     monitor = new PassMonitor(meters, clock);
     state = new StateMetrics(meters);
     GitSessionProvider git = new GitSessionProvider(management, settings.git(), metrics::gitCalled);
-    FleetWatcher fleet = new FleetWatcher(management, connections, trigger::trigger, clock);
+    FleetWatcher fleet = new FleetWatcher(connections, trigger::trigger, clock);
+    trigger.holdWhile(fleet::isListing);
     services = SharedServices.of(management, settings, connections, fleet, git, clock);
     pullRequestTrigger = new PullRequestTrigger(git);
     EventRecorder events = new EventRecorder(management, settings.podName(), clock);
-    RemediationEvents remediationEvents = new RemediationEvents(events, metrics, trigger::trigger);
+    RemediationEvents remediationEvents = new RemediationEvents(events, metrics, trigger);
     operator =
         new Operator(
             o ->
-                o.withKubernetesClient(management)
+                o.withKubernetesClient(client)
                     .withExecutorService(threads)
                     .withResourceCloner(AS_CACHED)
                     .withCloseClientOnStop(false));
-    election = new LeaderElection(management, settings, this::lead, lost);
+    election = new LeaderElection(client, settings, this::lead, lost);
     operator.register(new ClusterPolicyReconciler(services, events, monitor, state, trigger));
     abandoned = new AbandonedRequests(management, services.ledger()::read);
     operator.register(

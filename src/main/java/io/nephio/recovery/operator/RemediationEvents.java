@@ -15,7 +15,7 @@ import java.util.Optional;
  * Reports what happens to a remediation as events and metrics, and triggers the policies when its
  * phase changes.
  */
-record RemediationEvents(EventRecorder events, Metrics metrics, Runnable triggerPolicies) {
+record RemediationEvents(EventRecorder events, Metrics metrics, ReconcileTrigger<?> policies) {
   /** Reports a new status after it was written to the ledger. */
   void statusWritten(Remediation before, RemediationStatus after) {
     Phase phase = after.phase();
@@ -30,7 +30,12 @@ record RemediationEvents(EventRecorder events, Metrics metrics, Runnable trigger
       }
       events.record(
           before, type(phase), phase.name(), "Move", after.reason() + ": " + after.message());
-      triggerPolicies.run();
+      // A new pull request changes no plan, and forty may follow each other.
+      if (before.status().phase() == Phase.Detected && phase == Phase.Proposed) {
+        policies.triggerLater();
+      } else {
+        policies.trigger();
+      }
       return;
     }
     Optional<Condition> blocked = Conditions.find(after.conditions(), "Blocked");

@@ -22,8 +22,8 @@ import io.nephio.recovery.observe.files.InputSnapshot;
 import io.nephio.recovery.observe.files.WorkloadSource;
 import io.nephio.recovery.observe.live.FleetSnapshot;
 import io.nephio.recovery.observe.live.FleetWatcher;
-import io.nephio.recovery.plan.Planner;
 import io.nephio.recovery.plan.PolicyAssignment;
+import io.nephio.recovery.plan.TestPlans;
 import io.nephio.recovery.servers.ClusterApi;
 import io.nephio.recovery.servers.KubeApiServer;
 import java.io.ByteArrayInputStream;
@@ -94,8 +94,7 @@ class LiveAndFilesIT {
     try (KubeApiServer management = KubeApiServer.start("management");
         KubeApiServer workload = KubeApiServer.start("workload");
         Connections connections = new Connections(management.client());
-        FleetWatcher live =
-            new FleetWatcher(management.client(), connections, () -> {}, InstantSource.system())) {
+        FleetWatcher live = new FleetWatcher(connections, () -> {}, InstantSource.system())) {
       ClusterApi capi = ClusterApi.install(management, line);
       Path golden = Path.of("src/test/resources/golden", state);
       load(management.client(), golden, "." + line.version() + ".yaml");
@@ -173,7 +172,7 @@ class LiveAndFilesIT {
     PolicyPlan planned =
         PolicyPlan.of(
             policy,
-            Planner.plan(policy, own, ledger, AT),
+            TestPlans.plan(policy, own, ledger, AT),
             ledger,
             LocalRepositories.open(Map.of()));
     try (LocalRepositories none = LocalRepositories.open(Map.of())) {

@@ -242,8 +242,7 @@ class ManualRepairsIT {
   private static Cluster seen() {
     try (Connections connections = new Connections(server.client())) {
       FleetSnapshot read =
-          new FleetReader(server.client(), connections, (done, all) -> {})
-              .read(ManagementScope.NONE, Instant.now());
+          new FleetReader(connections, (done, all) -> {}).read(ManagementScope.NONE, Instant.now());
       return ((FleetSnapshot.Seen) read).fleet().clusters().get(0);
     }
   }

@@ -18,7 +18,6 @@ class KubeconfigTest {
 
     assertThat(config.getMasterUrl()).isEqualTo("https://edge:6443/");
     assertThat(config.getAutoOAuthToken()).isEqualTo(SECRET);
-    assertThat(config.isHttp2Disable()).isTrue();
     assertThat(config.getRequestRetryBackoffLimit()).isZero();
     assertThat(config.getConnectionTimeout()).isEqualTo(10_000);
     assertThat(config.getRequestTimeout()).isEqualTo(10_000);

@@ -27,6 +27,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,7 @@ class RemediationReconciliationIT {
         .forEach(kind -> server.apply(Path.of("crds/" + kind + ".recovery.nephio.io.yaml")));
     KubernetesClient client = server.client();
     connections = new Connections(client);
-    fleet = new FleetWatcher(client, connections, () -> {}, InstantSource.system());
+    fleet = new FleetWatcher(connections, () -> {}, InstantSource.system());
     Settings settings = Settings.of(Map.of("GIT_SERVER_URL", "http://127.0.0.1:1"));
     git = new GitSessionProvider(client, settings.git(), CallListener.NONE);
     ledger = new LedgerStore(client, settings.shard());
@@ -61,7 +62,7 @@ class RemediationReconciliationIT {
             new RemediationEvents(
                 new EventRecorder(client, "op-0", () -> NOW),
                 new Metrics(new SimpleMeterRegistry()),
-                () -> {}),
+                new ReconcileTrigger<>("changes", Duration.ZERO, known -> Stream.empty())),
             () -> true);
     TestEnvironment.waiting().ignoreExceptions().until(() -> ledger.read().entries().isEmpty());
   }

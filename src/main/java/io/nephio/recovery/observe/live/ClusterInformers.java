@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Runs one informer for each requested kind of one cluster, in the newest version that serves it.
@@ -166,8 +167,8 @@ final class ClusterInformers implements AutoCloseable {
         && informers.values().stream().allMatch(i -> i.silence().compareTo(time) > 0);
   }
 
-  boolean isStarting() {
-    return informers.values().stream().anyMatch(KindInformer::isStarting);
+  boolean any(Predicate<KindInformer<?>> test) {
+    return informers.values().stream().anyMatch(test);
   }
 
   private boolean mayDiscover(String key, Instant now) {

@@ -44,9 +44,9 @@ public final class FleetReader {
   /** Gives access to what runs in a cluster, as far as it is to be read. */
   private interface Contents extends Function<KubernetesClient, Optional<ObjectSource>> {}
 
-  public FleetReader(KubernetesClient management, Connections connections, Progress progress) {
+  public FleetReader(Connections connections, Progress progress) {
     this.connections = connections;
-    this.management = new ListedObjects(management);
+    this.management = new ListedObjects(connections.retrying());
     this.progress = progress;
   }
 

@@ -68,9 +68,8 @@ public final class FleetWatcher implements AutoCloseable {
    *
    * @param changed called, on any thread and often, after something that may matter has changed
    */
-  public FleetWatcher(
-      KubernetesClient management, Connections connections, Runnable changed, InstantSource clock) {
-    this.management = management;
+  public FleetWatcher(Connections connections, Runnable changed, InstantSource clock) {
+    this.management = connections.retrying();
     this.connections = connections;
     this.changed = changed;
     this.clock = clock;
@@ -130,7 +129,8 @@ public final class FleetWatcher implements AutoCloseable {
    */
   public boolean isStarting(ClusterRef ref) {
     WorkloadWatcher inside = workloads.get(ref);
-    return managementInformers.isStarting() || (inside != null && inside.isStarting());
+    return managementInformers.any(KindInformer::isStarting)
+        || (inside != null && inside.isStarting());
   }
 
   /**
@@ -144,6 +144,12 @@ public final class FleetWatcher implements AutoCloseable {
             || (!workloads.isEmpty()
                 && workloads.values().stream().noneMatch(WorkloadWatcher::isStarting));
     return complete;
+  }
+
+  /** Returns whether this process has just started, and waits for a list of a workload cluster. */
+  public boolean isListing() {
+    return System.nanoTime() - startedAt < LONGEST_START.toNanos()
+        && workloads.values().stream().anyMatch(one -> one.isNewOr(KindInformer::isListing));
   }
 
   /** Returns one cluster from the informers. */

@@ -193,6 +193,11 @@ final class KindInformer<T> implements AutoCloseable {
     return System.nanoTime() - startedAt < beginning.toNanos();
   }
 
+  /** Returns whether the first list has neither come nor failed. */
+  boolean isListing() {
+    return resourceVersion.isEmpty() && pause == 1;
+  }
+
   /** Returns how long ago the server has sent anything. */
   Duration silence() {
     return stream.silence();

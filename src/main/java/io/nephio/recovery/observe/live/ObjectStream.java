@@ -95,15 +95,6 @@ final class ObjectStream implements AutoCloseable {
   /** Fails if the answer has not ended after this time, or if the client is closed. */
   private CompletableFuture<Void> read(
       String query, BytesDecoder decoder, Runnable began, Duration time) {
-    try {
-      return request(query, decoder, began, time);
-    } catch (IllegalStateException e) {
-      return CompletableFuture.failedFuture(e);
-    }
-  }
-
-  private CompletableFuture<Void> request(
-      String query, BytesDecoder decoder, Runnable began, Duration time) {
     HttpClient http = client.getHttpClient();
     GzipDecoder bytes = new GzipDecoder(decoder);
     return http.consumeBytes(
@@ -135,16 +126,7 @@ final class ObjectStream implements AutoCloseable {
     }
     began.run();
     answer.consume();
-    return answer
-        .done()
-        .orTimeout(time.toSeconds(), TimeUnit.SECONDS)
-        .whenComplete(
-            (nothing, error) -> {
-              // To cancel an answer that has ended would still send the server a frame.
-              if (error != null) {
-                answer.cancel();
-              }
-            });
+    return answer.done().orTimeout(time.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Returns how long ago the server has sent anything. */

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -90,9 +91,14 @@ final class WorkloadWatcher implements AutoCloseable {
 
   /** Returns whether objects may be missing only because nobody has read them yet. */
   boolean isStarting() {
+    return isNewOr(KindInformer::isStarting);
+  }
+
+  /** Returns whether the cluster has yet to answer, or an informer passes the test. */
+  boolean isNewOr(Predicate<KindInformer<?>> test) {
     ClusterInformers started = informers;
     return answer.connectivity() instanceof Connectivity.NotTried
-        || (started != null && started.isStarting());
+        || (started != null && started.any(test));
   }
 
   private void check() {

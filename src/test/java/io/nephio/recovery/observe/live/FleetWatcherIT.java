@@ -120,7 +120,7 @@ class FleetWatcherIT {
     capi.applyKubeconfig(cluster, old.kubeconfig());
     TestNodes.put(workload.client(), old.name(), "True", Instant.now());
     try (Connections connections = new Connections(management.client());
-        FleetWatcher fleet = watch(management.client(), connections)) {
+        FleetWatcher fleet = watch(connections)) {
       waiting().until(() -> isReady(fleet, old.name()));
 
       String user = "new-" + old.name();
@@ -142,15 +142,16 @@ class FleetWatcherIT {
   void aClusterThatHasNotAnsweredYetIsNotTakenForHealthy() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Connections connections = new Connections(management.client());
-        FleetWatcher fleet = watch(management.client(), connections)) {
+        FleetWatcher fleet = watch(connections)) {
       String address = "https://127.0.0.1:" + silent.getLocalPort();
       capi.applyKubeconfig(cluster, workload.kubeconfig().replace(workload.url(), address));
       waiting().until(() -> find(fleet).isPresent());
       assertThat(read(fleet).connectivity()).isEqualTo(new Connectivity.NotTried());
       assertThat(read(fleet).nodes()).isEqualTo(new Listing.NotRead<>(FleetReader.NOT_ASKED));
       assertThat(fleet.isComplete()).isFalse();
+      assertThat(fleet.isListing()).isTrue();
       // The others do not wait for it any longer.
-      waiting().until(fleet::isComplete);
+      waiting().until(() -> fleet.isComplete() && !fleet.isListing());
     }
   }
 
@@ -162,7 +163,7 @@ class FleetWatcherIT {
     Config config = inCluster(file);
     try (KubernetesClient client = KubeApiServer.connect(config);
         Connections connections = new Connections(client);
-        FleetWatcher fleet = watch(client, connections)) {
+        FleetWatcher fleet = watch(connections)) {
       waiting().until(() -> find(fleet).isPresent());
 
       Files.writeString(file, token(management, "new"));
@@ -197,8 +198,8 @@ class FleetWatcherIT {
     return await().atMost(Duration.ofSeconds(90)).pollInterval(Duration.ofMillis(50));
   }
 
-  private static FleetWatcher watch(KubernetesClient client, Connections connections) {
-    return new FleetWatcher(client, connections, () -> {}, InstantSource.system());
+  private static FleetWatcher watch(Connections connections) {
+    return new FleetWatcher(connections, () -> {}, InstantSource.system());
   }
 
   private static Optional<Cluster> find(FleetWatcher fleet) {

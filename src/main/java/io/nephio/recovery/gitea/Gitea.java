@@ -300,7 +300,11 @@ public final class Gitea {
 
   /** Returns how long ago a time was that the server has written, by the server's own clock. */
   public Duration since(Instant theirs) {
-    return Duration.between(theirs, Instant.now().plus(ahead));
+    return Duration.between(theirs, now());
+  }
+
+  Instant now() {
+    return Instant.now().plus(ahead);
   }
 
   private void compareClocks(@Nullable String date) {

@@ -13,7 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads and changes the pull requests of any repository on the server. */
@@ -119,6 +121,31 @@ public record PullRequests(Gitea gitea) {
     return gitea
         .listAll(path(repository, "/issues?type=pulls&state=closed" + updatedSince(since)))
         .map(issues -> summaries(issues).filter(PullRequestSummary::merged).toList());
+  }
+
+  /** Names the repositories where this user has a pull request that is open or has changed. */
+  public ApiResult<Set<String>> repositoriesWithOwn(Instant changedSince) {
+    String search = "/repos/issues/search?type=pulls&created=true&state=";
+    return gitea
+        .listAll(search + "open")
+        .then(
+            open ->
+                gitea
+                    .listAll(search + "closed" + updatedSince(changedSince))
+                    .map(
+                        closed ->
+                            Stream.concat(open.stream(), closed.stream())
+                                .map(one -> new JsonFields(one).text("/repository/full_name"))
+                                .collect(Collectors.toSet())));
+  }
+
+  /** Returns whether the server says that no pull request has changed for so long. */
+  public boolean areUnchangedFor(String repository, Duration time) {
+    Instant since = gitea.now().minus(time).truncatedTo(ChronoUnit.SECONDS);
+    return gitea
+        .page(path(repository, "/issues?type=pulls&state=all&limit=1&since=" + since))
+        .map(List::isEmpty)
+        .orElse(unread -> false);
   }
 
   private static String updatedSince(Instant time) {

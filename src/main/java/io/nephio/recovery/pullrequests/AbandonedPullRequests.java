@@ -2,6 +2,7 @@ package io.nephio.recovery.pullrequests;
 
 import io.nephio.recovery.api.Phase;
 import io.nephio.recovery.api.WellKnownNames;
+import io.nephio.recovery.gitea.ApiResult;
 import io.nephio.recovery.gitea.Login;
 import io.nephio.recovery.gitea.PullRequestSummary;
 import io.nephio.recovery.ledger.Ledger;
@@ -29,9 +30,6 @@ public final class AbandonedPullRequests {
   private static final Logger LOG = LoggerFactory.getLogger(AbandonedPullRequests.class);
   private static final Duration INTERVAL = Duration.ofMinutes(5);
 
-  /** Spreads out the requests for a fleet that has a repository for each cluster. */
-  private static final int MAX_REPOSITORIES = 3;
-
   private static final String OVER =
       "Closed: this remediation has ended, so the operator would not act on a merge.";
 
@@ -57,17 +55,27 @@ public final class AbandonedPullRequests {
     }
   }
 
-  /** Checks each repository every five minutes, a few in each call. */
+  /** Checks each repository every five minutes. */
   public void close(
       GitSession session,
       Collection<String> repositories,
       Supplier<Ledger> ledger,
       Own own,
       Instant now) {
-    repositories.stream()
-        .filter(repository -> claim(repository, now))
-        .limit(MAX_REPOSITORIES)
-        .forEach(repository -> thread.execute(() -> check(session, repository, ledger, own, now)));
+    List<String> due = repositories.stream().filter(repository -> claim(repository, now)).toList();
+    if (!due.isEmpty()) {
+      thread.execute(
+          () -> inUse(session, due, now).forEach(one -> check(session, one, ledger, own, now)));
+    }
+  }
+
+  /** Leaves out repositories without a pull request of ours: a fleet has one for each cluster. */
+  private static List<String> inUse(GitSession session, List<String> all, Instant now) {
+    return all.size() > 2
+            && session.pulls().repositoriesWithOwn(now.minus(UnansweredMerges.RECENT))
+                instanceof ApiResult.Ok<Set<String>> used
+        ? all.stream().filter(one -> used.value().stream().anyMatch(one::equalsIgnoreCase)).toList()
+        : all;
   }
 
   private void check(

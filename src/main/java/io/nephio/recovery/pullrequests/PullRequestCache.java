@@ -18,14 +18,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the open pull requests of a repository, because Gitea runs git for each one that is read.
- * A hundred that wait for a decision would keep it busy. Two list requests show every change, also
- * of the branches.
+ * A hundred that wait for a decision would keep it busy. Two requests show whether anything has
+ * changed: one for the branches, one for the pull requests.
  */
 final class PullRequestCache {
   private static final Duration READ_MAX_AGE = Duration.ofMinutes(10);
 
   /** Gitea looks for conflicts after each change, and no list tells what it has found. */
   private static final Duration CONFLICT_MAX_AGE = Duration.ofSeconds(30);
+
+  /** A change may be stored this long after the time that it is given. */
+  private static final Duration STORING_TIME = Duration.ofSeconds(3);
+
+  /** Lists all pull requests now and then in any case: nothing tells of one that is deleted. */
+  private static final int MAX_SHORT_LOOKS = 7;
 
   private final String repository;
   private final Gitea gitea;
@@ -37,6 +43,8 @@ final class PullRequestCache {
   private int rewrites;
   private int toldRewrites;
   private long lastListed;
+  private long listBegan;
+  private int shortLooks;
 
   /**
    * Creates an empty cache.
@@ -81,6 +89,7 @@ final class PullRequestCache {
   synchronized void forget() {
     lastReads.values().removeIf(last -> last.summary() == null);
     lastListed = System.nanoTime() - READ_MAX_AGE.toNanos();
+    shortLooks = MAX_SHORT_LOOKS;
   }
 
   /**
@@ -156,15 +165,27 @@ final class PullRequestCache {
 
   /** Reads the lists again if they are too old. Returns false if that failed. */
   private boolean refreshList() {
-    if (System.nanoTime() - lastListed < maxAge.toNanos()) {
+    long began = System.nanoTime();
+    if (began - lastListed < maxAge.toNanos()) {
       return true;
     }
     if (!(gitea.repositories().branches(repository)
-            instanceof ApiResult.Ok<Map<String, String>> tips)
-        || !(gitea.pullRequests().listOpen(repository)
-            instanceof ApiResult.Ok<List<PullRequestSummary>> all)) {
+        instanceof ApiResult.Ok<Map<String, String>> tips)) {
       return false;
     }
+    Duration age = STORING_TIME.plusNanos(System.nanoTime() - listBegan);
+    if (shortLooks++ < MAX_SHORT_LOOKS
+        && tips.value().equals(branches)
+        && gitea.pullRequests().areUnchangedFor(repository, age)) {
+      lastListed = System.nanoTime();
+      return true;
+    }
+    if (!(gitea.pullRequests().listOpen(repository)
+        instanceof ApiResult.Ok<List<PullRequestSummary>> all)) {
+      return false;
+    }
+    shortLooks = 0;
+    listBegan = began;
     if (bases.stream().anyMatch(base -> isRewritten(branches.get(base), tips.value().get(base)))) {
       rewrites++;
     }

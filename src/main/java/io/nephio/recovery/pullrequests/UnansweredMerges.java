@@ -33,7 +33,7 @@ final class UnansweredMerges {
       "So the operator does nothing. What still fails is proposed again.";
 
   /** A merge before that was answered while it was recent, or nobody waits for it any more. */
-  private static final Duration RECENT = Duration.ofDays(1);
+  static final Duration RECENT = Duration.ofDays(1);
 
   /** Numbers of the recent merges of each repository that need no answer any more. */
   private final Map<String, Set<Long>> answered = new ConcurrentHashMap<>();

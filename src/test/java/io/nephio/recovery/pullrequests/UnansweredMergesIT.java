@@ -44,7 +44,8 @@ class UnansweredMergesIT extends PullRequestEnvironment {
     var own = new AbandonedPullRequests.Own(MANAGEMENT, Set.of());
     for (int hour = 0; hour < 3; hour++) {
       Instant now = Instant.now().plusSeconds(hour * 3600L);
-      abandoned.close(forge, List.of(repository), () -> known, own, now);
+      abandoned.close(
+          forge, List.of("nephio/edge01", "nephio/edge02", repository), () -> known, own, now);
     }
 
     List<String> said = comments(open).subList(before, comments(open).size());

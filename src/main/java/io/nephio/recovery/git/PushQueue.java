@@ -10,11 +10,12 @@ import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates branches. The server takes hardly longer over many of them than over one, so those that
- * are asked for before their push begins share it.
+ * Creates branches, one push at a time. The server takes hardly longer over many of them than over
+ * one, so those that are asked for before their push begins share it.
  */
 final class PushQueue {
   private final GitTransport remote;
+  private final Object pushing = new Object();
   private @Nullable Group next;
 
   PushQueue(GitTransport remote) {
@@ -47,7 +48,9 @@ final class PushQueue {
   Pushed create(FetchCache cache, Branch branch) throws IOException {
     Group group = join(cache, branch);
     if (group.first.equals(branch)) {
-      group.push.run();
+      synchronized (pushing) {
+        group.push.run();
+      }
     }
     try {
       Pushed pushed = group.push.get().get(group.branches.indexOf(branch));

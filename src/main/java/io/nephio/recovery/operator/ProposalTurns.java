@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /**
  * Lets a few remediations be proposed at a time: the most harmful failures first, and of these the
  * oldest. A Git server that gets a hundred at once answers none in time, and all would be sent
- * again.
+ * again. Turns are given in waves, because those who begin together share a fetch and a push.
  */
 final class ProposalTurns {
   /** Delay until a remediation that got no turn asks again. */
@@ -33,12 +33,13 @@ final class ProposalTurns {
   private final Map<String, LedgerEntry> taken = new HashMap<>();
   private final int atOnce;
   private final int openedAtOnce;
+  private boolean isWaveFull;
 
   private record Request(LedgerEntry entry, Instant at) {}
 
-  /** Asks no more of Gitea than it answers in time, even when all clusters fail together. */
+  /** Asks no more of Gitea than it answers in time, and leaves threads for the merged repairs. */
   ProposalTurns() {
-    this(20, 2);
+    this(ReconcilerThreads.MAX / 2, 2);
   }
 
   /**
@@ -69,7 +70,9 @@ final class ProposalTurns {
     waiting.put(entry.name(), new Request(entry, now));
     long before =
         waiting.values().stream().filter(r -> ORDER.compare(r.entry(), entry) < 0).count();
-    if (before + taken.size() >= atOnce) {
+    isWaveFull = taken.size() >= atOnce || (isWaveFull && taken.size() > atOnce / 4);
+    boolean isUrgent = taken.values().stream().anyMatch(other -> ORDER.compare(entry, other) < 0);
+    if (before + taken.size() >= atOnce || (isWaveFull && !isUrgent)) {
       return false;
     }
     waiting.remove(entry.name());

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Many reconciliations may wait for clusters that hang. Without them, no thread is kept.
  */
 final class ReconcilerThreads extends ThreadPoolExecutor {
-  private static final int MAX = 50;
+  static final int MAX = 50;
 
   private final List<Runnable> waiting = new ArrayList<>();
   private boolean leading;

@@ -2,7 +2,9 @@ package io.nephio.recovery.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.nephio.recovery.api.Phase;
+import io.nephio.recovery.api.Remediation;
 import io.nephio.recovery.deploy.DeployedManifests;
 import io.nephio.recovery.servers.FaultProxy;
 import java.io.IOException;
@@ -87,7 +89,9 @@ class MassFailureBenchmark {
         MassFailure.create(
             env, "before", Collections.nCopies(FORTY / 10, "nephio/before"), WARM_UP);
     long took;
-    try (MeasuredProcess operator = MeasuredProcess.operator(folder, env)) {
+    try (MeasuredProcess operator = MeasuredProcess.operator(folder, env);
+        var ledger =
+            env.management.client().resources(Remediation.class).inAnyNamespace().inform()) {
       before.start();
       MassFailure.waiting().until(() -> before.proposed() == WARM_UP * FORTY / 10);
       before.deleteObjects();
@@ -95,7 +99,9 @@ class MassFailureBenchmark {
       storm.start();
       Duration processor = operator.processorTime();
       long start = System.nanoTime();
-      MassFailure.waiting().until(() -> storm.proposed() == FORTY);
+      MassFailure.waiting()
+          .pollInterval(Duration.ofMillis(50))
+          .until(() -> proposed(ledger) == FORTY);
       took = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
       processor = operator.processorTime().minus(processor);
       System.out.println("benchmark: forty took " + took + " ms, and " + processor + " of a core");
@@ -104,6 +110,14 @@ class MassFailureBenchmark {
     System.out.println("benchmark: the same by hand: " + byHand + " ms");
     assertThat(took).isLessThan(byHand * 13 / 10);
     assertThat(storm.pullRequests()).hasSize(FORTY);
+  }
+
+  /** Counts in a watch: to list once a second would end the measurement up to a second late. */
+  private static long proposed(SharedIndexInformer<Remediation> ledger) {
+    return ledger.getStore().list().stream()
+        .filter(r -> r.status().phase() == Phase.Proposed)
+        .filter(r -> r.status().proposal().repository().equals("nephio/forty"))
+        .count();
   }
 
   private long fortyByHand(String name) {

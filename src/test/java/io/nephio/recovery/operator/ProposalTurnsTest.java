@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,27 @@ class ProposalTurnsTest {
     assertThat(all.stream().filter(entry -> turns.begin(entry, NOW)))
         .extracting(LedgerEntry::name)
         .containsExactly(first);
+  }
+
+  /** Eight have their turn, all failing since second 20. Some end, and another one asks. */
+  @ParameterizedTest
+  @CsvSource({
+    "0, Machine 30, false",
+    "1, Machine 30, false",
+    "5, Machine 30, false",
+    "6, Machine 30, true",
+    "0, Machine 10, false",
+    "1, Machine 10, true",
+  })
+  void onlyWhatIsMoreUrgentJoinsAWaveBeforeItsEnd(int ended, String asking, boolean joins) {
+    ProposalTurns turns = new ProposalTurns(8, 1);
+    List<LedgerEntry> wave = IntStream.range(0, 8).mapToObj(i -> entry("Machine 20 " + i)).toList();
+    assertThat(wave).allMatch(entry -> turns.begin(entry, NOW));
+    assertThat(turns.begin(entry(asking), NOW)).isFalse();
+
+    wave.subList(0, ended).forEach(turns::end);
+
+    assertThat(turns.begin(entry(asking), NOW)).isEqualTo(joins);
   }
 
   /** It may have been deleted, or be healthy again. */

@@ -1,6 +1,7 @@
 package io.nephio.recovery.operator;
 
 import io.nephio.recovery.deploy.DeployedManifests;
+import io.nephio.recovery.servers.CommandLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,8 @@ final class MeasuredProcess implements AutoCloseable {
 
   private static final String PROGRAM = "deploy/recovery-operator";
   private static final int TICKS_PER_SECOND = 100;
+
+  private static boolean isArchived;
 
   private final Process process;
   private final long started = System.nanoTime();
@@ -40,10 +43,9 @@ final class MeasuredProcess implements AutoCloseable {
 
   /** Starts the operator as its image does, on a machine as small as its pod. */
   static MeasuredProcess operator(Path folder, TestEnvironment env) throws IOException {
-    Path log = folder.resolve("operator.log");
-    try (MeasuredProcess archive =
-        start(log, environment(folder, env), List.of(PROGRAM, "--archive"))) {
-      Awaitility.await().until(() -> !archive.isRunning());
+    if (!isArchived) {
+      CommandLine.run(Path.of("."), PROGRAM, "--archive");
+      isArchived = true;
     }
     return operator(folder, env, List.of(PROGRAM));
   }

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A CustomResourceDefinition. */
-public record Crd(
-    ObjectRef ref, Instant created, Optional<Instant> deletionRequested, List<Condition> conditions)
+public record Crd(ObjectRef ref, Optional<Instant> deletionRequested, List<Condition> conditions)
     implements HasConditions {
   public Crd {
     conditions = List.copyOf(conditions);

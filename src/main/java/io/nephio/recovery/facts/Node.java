@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
  */
 public record Node(
     ObjectRef ref,
-    Instant created,
     boolean deleting,
     boolean unschedulable,
     Map<String, String> labels,

@@ -31,7 +31,6 @@ public record Pod(
     String node,
     String phase,
     String reason,
-    String message,
     List<Condition> conditions,
     List<Container> containers,
     List<String> emptyDirs)
@@ -52,7 +51,6 @@ public record Pod(
    */
   public record Container(
       String name,
-      boolean init,
       boolean ready,
       boolean starting,
       int restarts,

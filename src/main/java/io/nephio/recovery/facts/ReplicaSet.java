@@ -14,7 +14,6 @@ import java.util.Optional;
 public record ReplicaSet(
     ObjectRef ref,
     Optional<Owner> controller,
-    int replicas,
     String revision,
     Instant created,
     String template,

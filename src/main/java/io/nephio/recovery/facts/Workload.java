@@ -21,7 +21,6 @@ import java.util.Optional;
  */
 public record Workload(
     ObjectRef ref,
-    Instant created,
     boolean deleting,
     long generation,
     long observedGeneration,
@@ -32,7 +31,6 @@ public record Workload(
     boolean onDelete,
     int maxUnavailable,
     String revision,
-    LabelMatcher selector,
     Optional<Owner> controller,
     Optional<Instant> lastProgress,
     Optional<Duration> progressDeadline,

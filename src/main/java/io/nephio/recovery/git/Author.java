@@ -8,9 +8,7 @@ import java.util.Map;
  */
 public record Author(String name, String email, String committer, String committerEmail) {
 
-  /** Used when none of the variables is set. Nobody reads mail at this address. */
-  public static final Author DEFAULT = of(Map.of());
-
+  /** Nobody reads mail at the address that is used when none is set. */
   public static Author of(Map<String, String> environment) {
     String name = get(environment, "GIT_AUTHOR_NAME", "Nephio recovery operator");
     String email = get(environment, "GIT_AUTHOR_EMAIL", "recovery@nephio.invalid");

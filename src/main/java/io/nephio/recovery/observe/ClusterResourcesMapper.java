@@ -57,7 +57,6 @@ public final class ClusterResourcesMapper {
         ObjectFields.shared(tree.text("spec", "nodeName")),
         ObjectFields.shared(status.text("phase")),
         status.text("reason"),
-        status.text("message"),
         ObjectFields.shared(podConditions(status)),
         ObjectFields.shared(containers(status)),
         ObjectFields.shared(emptyDirs(tree)));
@@ -83,12 +82,8 @@ public final class ClusterResourcesMapper {
 
   private static List<Pod.Container> containers(Unstructured status) {
     List<Pod.Container> containers = new ArrayList<>();
-    for (Unstructured container : status.list("initContainerStatuses")) {
-      containers.add(container(container, true));
-    }
-    for (Unstructured container : status.list("containerStatuses")) {
-      containers.add(container(container, false));
-    }
+    status.list("initContainerStatuses").forEach(one -> containers.add(container(one)));
+    status.list("containerStatuses").forEach(one -> containers.add(container(one)));
     return List.copyOf(containers);
   }
 
@@ -102,12 +97,11 @@ public final class ClusterResourcesMapper {
     return List.copyOf(names);
   }
 
-  private static Pod.Container container(Unstructured tree, boolean init) {
+  private static Pod.Container container(Unstructured tree) {
     Unstructured waiting = tree.tree("state", "waiting");
     boolean ready = tree.bool("ready").orElse(false);
     return new Pod.Container(
         ObjectFields.shared(tree.text("name")),
-        init,
         ready,
         tree.has("state", "running") && !tree.bool("started").orElse(true),
         ObjectFields.number(tree, 0, "restartCount"),
@@ -148,7 +142,6 @@ public final class ClusterResourcesMapper {
             : ObjectFields.number(tree, 1, "spec", "replicas");
     return new Workload(
         ObjectFields.namespaced(tree),
-        ObjectFields.created(tree),
         ObjectFields.deleting(tree),
         ObjectFields.number(tree, 0, "metadata", "generation"),
         ObjectFields.number(status, 0, "observedGeneration"),
@@ -159,7 +152,6 @@ public final class ClusterResourcesMapper {
         tree.text("spec", "updateStrategy", "type").equals("OnDelete"),
         maxUnavailable(tree, desired),
         revision(tree),
-        ObjectFields.selector(tree.tree("spec", "selector")),
         ObjectFields.controller(tree),
         progressed(status),
         progressDeadline(tree),
@@ -212,7 +204,6 @@ public final class ClusterResourcesMapper {
     return new ReplicaSet(
         ObjectFields.namespaced(tree),
         ObjectFields.controller(tree),
-        ObjectFields.number(tree, 1, "spec", "replicas"),
         revision(tree),
         ObjectFields.created(tree),
         PodTemplate.digest(tree),
@@ -224,7 +215,6 @@ public final class ClusterResourcesMapper {
     return new ReplicaSet(
         ObjectFields.namespaced(tree),
         ObjectFields.controller(tree),
-        0,
         tree.text("revision"),
         ObjectFields.created(tree),
         PodTemplate.digest(tree.tree("data")),
@@ -307,7 +297,6 @@ public final class ClusterResourcesMapper {
   public static Crd crd(Unstructured tree) {
     return new Crd(
         ObjectFields.clusterScoped(tree),
-        ObjectFields.created(tree),
         tree.instant("metadata", "deletionTimestamp"),
         ObjectFields.conditions(tree));
   }

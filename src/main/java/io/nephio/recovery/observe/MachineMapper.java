@@ -71,7 +71,6 @@ public final class MachineMapper {
   public static Node node(Unstructured tree) {
     return new Node(
         ObjectFields.clusterScoped(tree),
-        ObjectFields.created(tree),
         ObjectFields.deleting(tree),
         tree.bool("spec", "unschedulable").orElse(false),
         tree.map("metadata", "labels"),

@@ -29,14 +29,6 @@ public record PlanContext(
     ManifestHistory changes,
     List<Policy> policies,
     Map<ClusterRef, Instant> seenAt) {
-  public static final PlanContext NOTHING =
-      new PlanContext(
-          OperatorLocation.NOWHERE,
-          GitServerAddresses.UNKNOWN,
-          ManifestAvailability.NOTHING,
-          ManifestHistory.NOTHING,
-          List.of());
-
   public PlanContext {
     policies = List.copyOf(policies);
     seenAt = Map.copyOf(seenAt);

@@ -67,16 +67,6 @@ public final class Planner {
     this.now = now;
   }
 
-  /** Plans without history. The fleet holds only the clusters that are assigned to this policy. */
-  public static Plan plan(Policy policy, Fleet fleet, Ledger ledger, Instant now) {
-    return plan(policy, fleet, ledger, FailureHistory.EMPTY, now);
-  }
-
-  public static Plan plan(
-      Policy policy, Fleet fleet, Ledger ledger, FailureHistory history, Instant now) {
-    return plan(policy, fleet, ledger, history, PlanContext.NOTHING, new FindingsCache(), now);
-  }
-
   /**
    * Plans for one policy. The fleet holds only the clusters that are assigned to it.
    *

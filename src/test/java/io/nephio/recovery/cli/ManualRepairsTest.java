@@ -12,7 +12,7 @@ import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.plan.LedgerEntries;
 import io.nephio.recovery.plan.Plan;
-import io.nephio.recovery.plan.Planner;
+import io.nephio.recovery.plan.TestPlans;
 import io.nephio.recovery.plan.TestPolicies;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ class ManualRepairsTest {
     Policy policy = TestPolicies.policy("");
     Cluster cluster =
         FleetSample.cluster("c").machines(FleetSample.worker("m1").failed()).cluster();
-    Plan plan = Planner.plan(policy, new Fleet(List.of(cluster)), ledger, FleetSample.NOW);
+    Plan plan = TestPlans.plan(policy, new Fleet(List.of(cluster)), ledger, FleetSample.NOW);
     PolicyPlan planned = PolicyPlan.of(policy, plan, ledger, LocalRepositories.open(Map.of()));
 
     assertThat(new ManualRepairs(ledger, List.of()).text(List.of(planned))).contains(text);

@@ -26,7 +26,7 @@ import io.nephio.recovery.facts.Fleet;
 import io.nephio.recovery.facts.MachineSample;
 import io.nephio.recovery.facts.Policy;
 import io.nephio.recovery.ledger.Ledger;
-import io.nephio.recovery.plan.Planner;
+import io.nephio.recovery.plan.TestPlans;
 import io.nephio.recovery.plan.TestPolicies;
 import io.nephio.recovery.record.GoldenFile;
 import java.nio.file.Path;
@@ -133,7 +133,7 @@ class PlanTextTest {
     PolicyPlan planned =
         PolicyPlan.of(
             policy,
-            Planner.plan(policy, new Fleet(fleet()), Ledger.empty(), NOW),
+            TestPlans.plan(policy, new Fleet(fleet()), Ledger.empty(), NOW),
             Ledger.empty(),
             LocalRepositories.open(Map.of()));
     String text = PlanText.text(NOW, List.of(planned), List.of(), 100);

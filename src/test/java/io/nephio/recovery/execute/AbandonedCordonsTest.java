@@ -58,7 +58,6 @@ class AbandonedCordonsTest {
     Node plain = FleetSample.ready("n1");
     return new Node(
         plain.ref(),
-        plain.created(),
         false,
         cordoned,
         Map.of(),

@@ -67,7 +67,6 @@ public final class ClusterResourcesSample {
                     kind,
                     "shop",
                     owner)),
-            3,
             revision,
             created,
             template,
@@ -115,7 +114,6 @@ public final class ClusterResourcesSample {
         new Crd(
             new ObjectRef(
                 "apiextensions.k8s.io/v1", "CustomResourceDefinition", null, name, "crd-" + name),
-            FleetSample.ago("PT480H"),
             deleted,
             List.of(conditions)));
     return this;

@@ -56,7 +56,6 @@ public final class FleetSample {
   public static Node node(String name, Condition... conditions) {
     return new Node(
         new ObjectRef("v1", "Node", null, name, "node-uid-" + name),
-        ago("PT48H"),
         false,
         false,
         Map.of(),
@@ -71,7 +70,6 @@ public final class FleetSample {
   public static Node on(Node node, String providerId, String systemUuid) {
     return new Node(
         node.ref(),
-        node.created(),
         node.deleting(),
         node.unschedulable(),
         node.labels(),
@@ -85,7 +83,6 @@ public final class FleetSample {
   public static Node deleting(Node node) {
     return new Node(
         node.ref(),
-        node.created(),
         true,
         node.unschedulable(),
         Map.of(),

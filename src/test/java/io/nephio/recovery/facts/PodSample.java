@@ -173,7 +173,6 @@ public final class PodSample {
             new Pod.Container(
                 is.name(),
                 false,
-                false,
                 true,
                 is.restarts(),
                 Optional.empty(),
@@ -201,7 +200,6 @@ public final class PodSample {
         List.of(
             new Pod.Container(
                 "app",
-                false,
                 false,
                 false,
                 0,
@@ -243,7 +241,6 @@ public final class PodSample {
                 is ->
                     new Pod.Container(
                         is.name(),
-                        is.init(),
                         is.ready(),
                         is.starting(),
                         is.restarts(),
@@ -257,8 +254,7 @@ public final class PodSample {
 
   private static Pod.Container container(
       boolean ready, int restarts, Optional<Pod.Waiting> waiting, Optional<Pod.Terminated> before) {
-    return new Pod.Container(
-        "app", false, ready, false, restarts, waiting, Optional.empty(), before, "");
+    return new Pod.Container("app", ready, false, restarts, waiting, Optional.empty(), before, "");
   }
 
   private static Pod.Terminated ended(int exit, Instant from, Instant to) {
@@ -278,7 +274,6 @@ public final class PodSample {
         node,
         phase,
         reason,
-        "",
         conditions,
         containers,
         emptyDirs);

@@ -3,7 +3,6 @@ package io.nephio.recovery.facts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Builds a workload. By default all of its three pods are ready. */
@@ -96,7 +95,6 @@ public final class WorkloadSample {
   public Workload workload() {
     return new Workload(
         new ObjectRef("apps/v1", kind, namespace, name, "workload-uid-" + name),
-        FleetSample.ago("PT480H"),
         false,
         4,
         observed,
@@ -107,7 +105,6 @@ public final class WorkloadSample {
         onDelete,
         maxUnavailable < 0 ? (kind.equals("Deployment") ? desired / 4 : 1) : maxUnavailable,
         revision,
-        new LabelMatcher(Map.of("app", name), List.of()),
         controller,
         progressed,
         progressDeadline,

@@ -44,7 +44,8 @@ class CertificateIT {
     try (RemoteRepository repository = open(trusted)) {
       FetchOutcome.Fetched fetched = (FetchOutcome.Fetched) repository.fetch("main");
       CommitMetadata metadata =
-          new CommitMetadata("Add a file", Author.DEFAULT, Instant.parse("2026-01-02T03:04:05Z"));
+          new CommitMetadata(
+              "Add a file", Author.of(Map.of()), Instant.parse("2026-01-02T03:04:05Z"));
       String commit = repository.commit(fetched.base(), Map.of("new.yaml", "a: b\n"), metadata);
 
       assertThat(repository.push("recovery/x/y", commit)).isEqualTo(new PushOutcome.Created());

@@ -107,7 +107,7 @@ class GiteaContainerIT {
   private static String push(RemoteRepository repository) {
     BaseCommit base = ((FetchOutcome.Fetched) repository.fetch("")).base();
     CommitMetadata metadata =
-        new CommitMetadata("Recover", Author.DEFAULT, Instant.ofEpochSecond(1_800_000_000));
+        new CommitMetadata("Recover", Author.of(Map.of()), Instant.ofEpochSecond(1_800_000_000));
     String commit = repository.commit(base, Map.of(RECORD, "record"), metadata);
     assertThat(repository.push(BRANCH, commit)).isEqualTo(new PushOutcome.Created());
     return commit;

@@ -305,7 +305,7 @@ class ProxyFaultsIT {
 
   private static String change(RemoteRepository repository) {
     CommitMetadata metadata =
-        new CommitMetadata("Restart", Author.DEFAULT, Instant.parse("2026-01-02T03:04:05Z"));
+        new CommitMetadata("Restart", Author.of(Map.of()), Instant.parse("2026-01-02T03:04:05Z"));
     return repository.commit(base(repository), Map.of("packages/a.yaml", "a: b"), metadata);
   }
 }

@@ -43,7 +43,6 @@ class ClusterContextTest {
   private static Node named(Node node, String machine) {
     return new Node(
         node.ref(),
-        node.created(),
         false,
         false,
         Map.of(),

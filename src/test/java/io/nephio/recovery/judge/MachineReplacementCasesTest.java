@@ -9,7 +9,7 @@ import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.observe.ClusterObjects;
 import io.nephio.recovery.observe.ClusterObjects.Contract;
 import io.nephio.recovery.plan.Plan;
-import io.nephio.recovery.plan.Planner;
+import io.nephio.recovery.plan.TestPlans;
 import io.nephio.recovery.plan.TestPolicies;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -243,7 +243,7 @@ class MachineReplacementCasesTest {
   @MethodSource("cases")
   void isDecided(Contract contract, String[] line) {
     Plan plan =
-        Planner.plan(
+        TestPlans.plan(
             TestPolicies.policy(line[2].strip()),
             new Fleet(List.of(cluster(contract, line[1]))),
             Ledger.empty(),

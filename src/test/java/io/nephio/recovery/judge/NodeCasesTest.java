@@ -42,7 +42,6 @@ class NodeCasesTest {
     Node node = ready("n");
     return new Node(
         node.ref(),
-        node.created(),
         false,
         false,
         Map.of(),

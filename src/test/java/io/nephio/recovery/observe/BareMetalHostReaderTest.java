@@ -9,7 +9,7 @@ import io.nephio.recovery.facts.FleetSample;
 import io.nephio.recovery.facts.Listing;
 import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.observe.ClusterObjects.Contract;
-import io.nephio.recovery.plan.Planner;
+import io.nephio.recovery.plan.TestPlans;
 import io.nephio.recovery.plan.TestPolicies;
 import io.nephio.recovery.yaml.Unstructured;
 import io.nephio.recovery.yaml.Yaml;
@@ -48,7 +48,7 @@ class BareMetalHostReaderTest {
         .extracting(host -> host.ref() + " of " + host.metal3Machine())
         .containsExactly("BareMetalHost default/rack1-7 of of-rack1-7");
     assertThat(
-            Planner.plan(
+            TestPlans.plan(
                     TestPolicies.policy(""),
                     new Fleet(List.of(cluster)),
                     Ledger.empty(),

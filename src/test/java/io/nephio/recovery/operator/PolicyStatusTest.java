@@ -28,7 +28,7 @@ import io.nephio.recovery.ledger.Ledger;
 import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.plan.LedgerEntries;
 import io.nephio.recovery.plan.Plan;
-import io.nephio.recovery.plan.Planner;
+import io.nephio.recovery.plan.TestPlans;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -92,7 +92,7 @@ class PolicyStatusTest {
   void whatIsProposedNeedsNoAttentionUnlessItIsHeld() {
     PolicyStatus status = new PolicyStatus(POLICY, NEW, Ledger.empty(), OWN, NOW);
     Fleet fleet = new Fleet(List.of(dead().cluster()));
-    Plan plan = Planner.plan(POLICY, fleet, Ledger.empty(), NOW);
+    Plan plan = TestPlans.plan(POLICY, fleet, Ledger.empty(), NOW);
 
     assertThat(status.of(plan, fleet, List.of(), Map.of()).attention()).isEmpty();
     String name = plan.proposals().get(0).id().name();
@@ -113,7 +113,7 @@ class PolicyStatusTest {
     Ledger ledger = new Ledger(List.of(new LedgerEntry("later", later, approved)));
     Fleet fleet = new Fleet(List.of(cluster("c").machines(worker("m1").failed()).cluster()));
     Policy policy = policy(known.policy().name());
-    Plan plan = Planner.plan(policy, fleet, ledger, NOW);
+    Plan plan = TestPlans.plan(policy, fleet, ledger, NOW);
 
     assertThat(plan.proposals()).isEmpty();
     assertThat(
@@ -196,7 +196,7 @@ class PolicyStatusTest {
 
   private static Summary summary(Policy policy, Ledger ledger) {
     Fleet fleet = new Fleet(List.of(healthy().cluster()));
-    Plan plan = Planner.plan(policy, fleet, ledger, NOW);
+    Plan plan = TestPlans.plan(policy, fleet, ledger, NOW);
     return new PolicyStatus(policy, NEW, ledger, OWN, NOW)
         .of(plan, fleet, List.of(), Map.of())
         .summary();
@@ -210,7 +210,7 @@ class PolicyStatusTest {
   private static ClusterPolicyStatus status(
       ClusterPolicyStatus before, Instant now, Cluster cluster) {
     Fleet fleet = new Fleet(List.of(cluster));
-    Plan plan = Planner.plan(POLICY, fleet, Ledger.empty(), now);
+    Plan plan = TestPlans.plan(POLICY, fleet, Ledger.empty(), now);
     return new PolicyStatus(POLICY, before, Ledger.empty(), OWN, now)
         .of(plan, fleet, List.of(), Map.of());
   }

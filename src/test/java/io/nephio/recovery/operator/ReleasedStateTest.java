@@ -15,8 +15,8 @@ import io.nephio.recovery.lifecycle.Receipt;
 import io.nephio.recovery.lifecycle.RemediationObservation;
 import io.nephio.recovery.lifecycle.Step;
 import io.nephio.recovery.lifecycle.SyncState;
-import io.nephio.recovery.plan.PlanContext;
 import io.nephio.recovery.plan.Planner;
+import io.nephio.recovery.plan.TestPlans;
 import io.nephio.recovery.record.BodyChecksum;
 import io.nephio.recovery.record.RecordReview;
 import io.nephio.recovery.repair.Verdict;
@@ -99,7 +99,7 @@ class ReleasedStateTest {
             entry,
             stored.ledger(),
             stored.history(),
-            PlanContext.NOTHING,
+            TestPlans.NO_CONTEXT,
             new FindingsCache(),
             stored.time());
   }

@@ -29,7 +29,7 @@ class SettingsTest {
                     List.of(),
                     "default",
                     "git-user-secret",
-                    Author.DEFAULT,
+                    Author.of(Map.of()),
                     ""),
                 "default",
                 "op-0",

@@ -29,8 +29,8 @@ import io.nephio.recovery.lifecycle.SyncState;
 import io.nephio.recovery.packages.PackageEdit;
 import io.nephio.recovery.plan.Decision;
 import io.nephio.recovery.plan.Plan;
-import io.nephio.recovery.plan.PlanContext;
 import io.nephio.recovery.plan.Planner;
+import io.nephio.recovery.plan.TestPlans;
 import io.nephio.recovery.record.ProposalWriter;
 import io.nephio.recovery.record.RecordReview;
 import io.nephio.recovery.repair.Repairs;
@@ -154,7 +154,7 @@ final class SimulatedOperator {
               new Fleet(List.of(seen)),
               ledger(),
               history,
-              PlanContext.NOTHING,
+              TestPlans.NO_CONTEXT,
               findings,
               now);
     }

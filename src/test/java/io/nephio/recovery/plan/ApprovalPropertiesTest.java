@@ -85,7 +85,7 @@ class ApprovalPropertiesTest {
   }
 
   private static Plan plan(Cluster cluster, FailureHistory history) {
-    return Planner.plan(POLICY, new Fleet(List.of(cluster)), Ledger.empty(), history, NOW);
+    return TestPlans.plan(POLICY, new Fleet(List.of(cluster)), Ledger.empty(), history, NOW);
   }
 
   /** In some states too many Machines failed a moment ago. */
@@ -127,7 +127,14 @@ class ApprovalPropertiesTest {
       LedgerEntry entry, Cluster cluster, Ledger ledger, FailureHistory history) {
     Verdict verdict =
         Planner.verdict(
-            POLICY, cluster, entry, ledger, history, PlanContext.NOTHING, new FindingsCache(), NOW);
+            POLICY,
+            cluster,
+            entry,
+            ledger,
+            history,
+            TestPlans.NO_CONTEXT,
+            new FindingsCache(),
+            NOW);
     var merged =
         new PullRequestState.Merged(
             "alice",

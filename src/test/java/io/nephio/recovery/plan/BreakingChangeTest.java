@@ -228,7 +228,7 @@ class BreakingChangeTest {
             entry,
             Ledger.empty(),
             FailureHistory.EMPTY,
-            PlanContext.NOTHING,
+            TestPlans.NO_CONTEXT,
             new FindingsCache(),
             FleetSample.NOW);
     return VerdictText.text(verdict);

@@ -189,7 +189,7 @@ class CleanUpTest {
         entry,
         Ledger.empty(),
         FailureHistory.EMPTY,
-        PlanContext.NOTHING,
+        TestPlans.NO_CONTEXT,
         new FindingsCache(),
         NOW);
   }

@@ -51,7 +51,7 @@ class ClusterStateTest {
   void isTheFirstThatApplies(ClusterSample cluster, State state) {
     Fleet fleet = new Fleet(List.of(cluster.cluster()));
 
-    assertThat(Planner.plan(TestPolicies.policy(""), fleet, Ledger.empty(), NOW).clusters())
+    assertThat(TestPlans.plan(TestPolicies.policy(""), fleet, Ledger.empty(), NOW).clusters())
         .singleElement()
         .satisfies(c -> assertThat(c.state()).isEqualTo(state));
   }
@@ -78,7 +78,7 @@ class ClusterStateTest {
     for (Contract contract : Contract.values()) {
       Fleet fleet = new Fleet(List.of(ClusterObjects.of(contract, changes)));
 
-      assertThat(Planner.plan(TestPolicies.policy(""), fleet, Ledger.empty(), NOW).clusters())
+      assertThat(TestPlans.plan(TestPolicies.policy(""), fleet, Ledger.empty(), NOW).clusters())
           .singleElement()
           .satisfies(c -> assertThat(c.state()).as(contract.name()).isEqualTo(state))
           .satisfies(c -> assertThat(c.unseen()).isEqualTo(unseen == null ? "" : unseen));

@@ -138,7 +138,6 @@ final class ClusterTimeline {
         : Stream.of(
             new Node(
                 new ObjectRef("v1", "Node", null, machine.name(), "node-" + machine.name()),
-                FleetSample.ago("PT24H"),
                 false,
                 says.is("cordoned"),
                 Map.of(),

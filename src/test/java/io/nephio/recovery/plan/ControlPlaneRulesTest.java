@@ -191,7 +191,7 @@ class ControlPlaneRulesTest {
               contract,
               "kcp gone; cp1 gone; cp2 gone; cp3 gone; node w1 DiskPressure=True@1h" + of);
       Plan plan =
-          Planner.plan(
+          TestPlans.plan(
               TestPolicies.policy(""),
               new Fleet(
                   List.of(cluster.withResources(cluster.clusterApi(), contents().contents()))),

@@ -90,16 +90,7 @@ class ExternalActorRuleTest {
     for (Node is : List.of(silent("w1", HOUR), pressed())) {
       Node marked =
           new Node(
-              is.ref(),
-              is.created(),
-              false,
-              cordoned,
-              labels,
-              Map.of(),
-              taints,
-              is.host(),
-              "",
-              is.conditions());
+              is.ref(), false, cordoned, labels, Map.of(), taints, is.host(), "", is.conditions());
       Decision decision =
           ClusterPlans.plan("", with(machine).nodes(marked).contents(contents().contents()))
               .decisions()

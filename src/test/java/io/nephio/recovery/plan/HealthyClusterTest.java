@@ -229,7 +229,7 @@ class HealthyClusterTest {
     List<String> due = new java.util.ArrayList<>();
     for (int minute = 0; minute < minutes; minute++) {
       Plan plan =
-          Planner.plan(
+          TestPlans.plan(
               policy,
               new Fleet(List.of(day.at(minute))),
               Ledger.empty(),

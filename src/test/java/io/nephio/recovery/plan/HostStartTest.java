@@ -165,7 +165,7 @@ class HostStartTest {
 
   private static Plan plan(
       String policy, ClusterSample cluster, FailureHistory history, Instant now) {
-    return Planner.plan(
+    return TestPlans.plan(
         TestPolicies.policy(policy),
         new Fleet(List.of(cluster.cluster())),
         Ledger.empty(),

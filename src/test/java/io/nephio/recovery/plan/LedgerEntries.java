@@ -33,7 +33,7 @@ public final class LedgerEntries {
     Cluster cluster =
         FleetSample.cluster("c").machines(FleetSample.worker("m1").failed()).cluster();
     Plan plan =
-        Planner.plan(
+        TestPlans.plan(
             TestPolicies.policy(""), new Fleet(List.of(cluster)), Ledger.empty(), FleetSample.NOW);
     Decision decision = plan.decisions().get(0);
     return new LedgerEntry(decision.id().name(), spec(decision), status);

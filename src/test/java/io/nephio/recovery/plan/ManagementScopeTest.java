@@ -55,7 +55,7 @@ class ManagementScopeTest {
 
   private static String found(Policy policy) {
     Fleet fleet = new Fleet(List.of(), Optional.of(MANAGEMENT));
-    Plan plan = Planner.plan(policy, fleet, Ledger.empty(), NOW);
+    Plan plan = TestPlans.plan(policy, fleet, Ledger.empty(), NOW);
     return String.join(
         " ", plan.findings().stream().map(v -> v.finding().reason().name()).toList());
   }

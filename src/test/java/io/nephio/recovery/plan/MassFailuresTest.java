@@ -152,7 +152,7 @@ class MassFailuresTest {
   }
 
   private static Plan plan(ClusterSample cluster, FailureHistory history, Instant now) {
-    return Planner.plan(
+    return TestPlans.plan(
         TestPolicies.policy(""),
         new Fleet(List.of(cluster.cluster())),
         Ledger.empty(),

@@ -98,7 +98,6 @@ class NodeAndPodsTest {
     Node tainted =
         new Node(
             dead.ref(),
-            dead.created(),
             false,
             false,
             Map.of(),

@@ -279,7 +279,7 @@ class OpenRemediationsTest {
   void eachPolicyReviewsItsOwn(String namespace, String policy, String cluster, int reviewed) {
     LedgerEntry entry = proposed("", dead());
     Plan plan =
-        Planner.plan(
+        TestPlans.plan(
             TestPolicies.policy(namespace, policy, ago("PT720H"), ""),
             new Fleet(List.of(cluster(cluster).cluster())),
             new Ledger(List.of(entry)),
@@ -401,7 +401,7 @@ class OpenRemediationsTest {
         entry,
         ledger,
         history,
-        PlanContext.NOTHING,
+        TestPlans.NO_CONTEXT,
         new FindingsCache(),
         NOW);
   }

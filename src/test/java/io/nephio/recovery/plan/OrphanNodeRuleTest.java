@@ -29,7 +29,6 @@ class OrphanNodeRuleTest {
     Node node = silent(name, since);
     return new Node(
         node.ref(),
-        node.created(),
         false,
         false,
         Map.of(),
@@ -118,7 +117,6 @@ class OrphanNodeRuleTest {
     Node pooled =
         new Node(
             node.ref(),
-            node.created(),
             false,
             false,
             Map.of(),

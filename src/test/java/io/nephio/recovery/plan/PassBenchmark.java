@@ -39,7 +39,7 @@ class PassBenchmark {
     for (int i = 0; i < 2 * RUNS; i++) {
       long start = System.nanoTime();
       Plan plan =
-          Planner.plan(policy, fleet, Ledger.empty(), history, FleetSample.NOW.plusSeconds(i));
+          TestPlans.plan(policy, fleet, Ledger.empty(), history, FleetSample.NOW.plusSeconds(i));
       times.add(System.nanoTime() - start);
       history = plan.history();
       assertThat(plan.findings()).hasSizeGreaterThanOrEqualTo(100);

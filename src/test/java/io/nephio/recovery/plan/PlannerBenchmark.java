@@ -47,7 +47,7 @@ class PlannerBenchmark {
     long[] nanos = new long[RUNS];
     for (int i = -WARM_UP; i < RUNS; i++) {
       long start = clock.getCurrentThreadCpuTime();
-      Plan plan = Planner.plan(TestPolicies.policy(""), fleet, Ledger.empty(), NOW);
+      Plan plan = TestPlans.plan(TestPolicies.policy(""), fleet, Ledger.empty(), NOW);
       if (i >= 0) {
         nanos[i] = clock.getCurrentThreadCpuTime() - start;
       }

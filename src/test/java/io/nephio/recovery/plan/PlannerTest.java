@@ -381,6 +381,6 @@ class PlannerTest {
   }
 
   private static Plan planner(String policy, Ledger ledger, List<Cluster> clusters) {
-    return Planner.plan(TestPolicies.policy(policy), new Fleet(clusters), ledger, NOW);
+    return TestPlans.plan(TestPolicies.policy(policy), new Fleet(clusters), ledger, NOW);
   }
 }

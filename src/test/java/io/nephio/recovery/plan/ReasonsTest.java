@@ -57,7 +57,7 @@ class ReasonsTest {
 
   private static String why(String policy, String changes) {
     Fleet fleet = new Fleet(List.of(ClusterObjects.of(Contract.V1BETA2, changes)));
-    return Planner.plan(TestPolicies.policy(policy), fleet, Ledger.empty(), NOW)
+    return TestPlans.plan(TestPolicies.policy(policy), fleet, Ledger.empty(), NOW)
         .decisions()
         .get(0)
         .why();

@@ -383,7 +383,7 @@ class SafetyRulesTest {
   }
 
   private static Plan plan(ClusterSample cluster, FailureHistory history, Instant now) {
-    return Planner.plan(
+    return TestPlans.plan(
         TestPolicies.policy(""),
         new Fleet(List.of(cluster.cluster())),
         Ledger.empty(),

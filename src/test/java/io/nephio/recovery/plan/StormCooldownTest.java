@@ -29,7 +29,7 @@ class StormCooldownTest {
       }
     }
     Fleet fleet = new Fleet(List.of(cluster("c").machines(machines).nodes(nodes).cluster()));
-    Plan plan = Planner.plan(TestPolicies.policy(""), fleet, Ledger.empty(), NOW);
+    Plan plan = TestPlans.plan(TestPolicies.policy(""), fleet, Ledger.empty(), NOW);
 
     assertThat(plan.decisions()).singleElement().isInstanceOf(Decision.Manual.class);
     assertThat(plan.findings()).hasSizeGreaterThanOrEqualTo(down);

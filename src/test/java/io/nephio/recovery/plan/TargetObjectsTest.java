@@ -57,7 +57,7 @@ class TargetObjectsTest {
       LedgerEntries.worker(RemediationStatus.empty()).spec();
   private static final RemediationSpec DRAIN =
       LedgerEntries.entry(
-              Planner.plan(
+              TestPlans.plan(
                       TestPolicies.policy(""),
                       new Fleet(List.of(nodes(pressed("n1", LONG), ready("n2")))),
                       Ledger.empty(),
@@ -172,7 +172,6 @@ class TargetObjectsTest {
     Node ready = ready("m1");
     return new Node(
         ready.ref(),
-        ready.created(),
         false,
         false,
         Map.of(),
@@ -288,7 +287,7 @@ class TargetObjectsTest {
         new LedgerEntry("mine", spec, status),
         Ledger.empty(),
         FailureHistory.EMPTY,
-        PlanContext.NOTHING,
+        TestPlans.NO_CONTEXT,
         new FindingsCache(),
         NOW);
   }

@@ -9,6 +9,7 @@ import io.nephio.recovery.servers.FaultProxy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +50,7 @@ class GitSessionTest {
             new GitSession(
                 GitServer.of(proxy.url(), new GitServer.Credential("bot", "bot-password")),
                 caches,
-                Author.DEFAULT)) {
+                Author.of(Map.of()))) {
       RepositoryState first = forge.state(NAME, NOW);
       assertThat(forge.state(NAME, NOW.plusSeconds(later))).isEqualTo(first);
       assertThat(count).hasValue(asked);

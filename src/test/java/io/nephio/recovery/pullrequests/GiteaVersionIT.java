@@ -123,7 +123,7 @@ class GiteaVersionIT extends PullRequestEnvironment {
     for (int start = 1; start <= 3; start++) {
       try (GitSession started =
           new GitSession(
-              GitServer.of(server.url(), credential), caches.resolve(user), Author.DEFAULT)) {
+              GitServer.of(server.url(), credential), caches.resolve(user), Author.of(Map.of()))) {
         forge = started;
         new Dashboard(repository, MANAGEMENT).update(forge, text, NOW);
         if (state(entry) instanceof PullRequestState.Absent) {
@@ -159,7 +159,9 @@ class GiteaVersionIT extends PullRequestEnvironment {
       FetchOutcome.Fetched base = (FetchOutcome.Fetched) packages.fetch("main");
       String commit =
           packages.commit(
-              base.base(), Map.of("a.yaml", "a: b"), new CommitMetadata("x", Author.DEFAULT, NOW));
+              base.base(),
+              Map.of("a.yaml", "a: b"),
+              new CommitMetadata("x", Author.of(Map.of()), NOW));
       PushOutcome push = packages.push("recovery/x/y", commit);
       assertThat(push)
           .isInstanceOfSatisfying(

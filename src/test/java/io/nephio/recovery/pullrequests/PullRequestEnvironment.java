@@ -128,7 +128,7 @@ abstract class PullRequestEnvironment {
                         .counter("git.calls", "operation", operation, "outcome", outcome)
                         .increment()),
         caches,
-        Author.DEFAULT,
+        Author.of(Map.of()),
         pullRequestMaxAge);
   }
 
@@ -137,7 +137,7 @@ abstract class PullRequestEnvironment {
     return new GitSession(
         GitServer.of(url, new GitServer.Credential("bot", password)),
         caches.resolve("more"),
-        Author.DEFAULT);
+        Author.of(Map.of()));
   }
 
   GiteaServer.Version version() {

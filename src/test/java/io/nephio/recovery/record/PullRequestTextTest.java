@@ -156,7 +156,7 @@ class PullRequestTextTest {
         name,
         "````\n"
             + CommitMetadata.signedOff(
-                    draft.commitMessage(), Author.DEFAULT, draft.spec().proposedAt())
+                    draft.commitMessage(), Author.of(Map.of()), draft.spec().proposedAt())
                 .message()
             + "````\n\n# "
             + draft.title()

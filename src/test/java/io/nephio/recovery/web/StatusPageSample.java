@@ -24,7 +24,7 @@ import io.nephio.recovery.ledger.LedgerEntry;
 import io.nephio.recovery.packages.PackageEdit;
 import io.nephio.recovery.plan.Decision;
 import io.nephio.recovery.plan.Plan;
-import io.nephio.recovery.plan.Planner;
+import io.nephio.recovery.plan.TestPlans;
 import io.nephio.recovery.plan.TestPolicies;
 import io.nephio.recovery.record.ProposalWriter;
 import java.time.Instant;
@@ -50,7 +50,7 @@ final class StatusPageSample {
       all.add(sample(i, "%s%02d".formatted(prefix, i)).cluster());
     }
     Fleet fleet = new Fleet(all);
-    Plan first = Planner.plan(POLICY, fleet, Ledger.empty(), NOW);
+    Plan first = TestPlans.plan(POLICY, fleet, Ledger.empty(), NOW);
     List<LedgerEntry> entries = new ArrayList<>();
     for (Decision.Propose proposal : first.proposals()) {
       if (entries.size() < PHASES.size()) {
@@ -58,7 +58,7 @@ final class StatusPageSample {
       }
     }
     Ledger ledger = new Ledger(entries);
-    Plan plan = Planner.plan(POLICY, fleet, ledger, NOW);
+    Plan plan = TestPlans.plan(POLICY, fleet, ledger, NOW);
     Map<ClusterRef, Instant> since = Map.of(all.get(0).ref(), ago("PT50M"));
     return StatusPage.html(
         List.of(new PolicyState(Optional.of(plan), since, List.of())),

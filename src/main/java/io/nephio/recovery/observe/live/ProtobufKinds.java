@@ -73,7 +73,6 @@ final class ProtobufKinds {
               new ProtobufMessage()
                   .text(1, "phase")
                   .list(2, "conditions", CONDITION)
-                  .text(3, "message")
                   .text(4, "reason")
                   .list(8, "containerStatuses", CONTAINER_STATUS)
                   .list(10, "initContainerStatuses", CONTAINER_STATUS));

@@ -2,7 +2,7 @@
 #
 #   docker build -f deploy/Dockerfile -t ghcr.io/nephio-project/recovery-operator:v0.1.0 .
 #
-# BASE is any image with a shell, and a Java of 17 or newer on its PATH.
+# BASE is any image with a shell and its common programs, and a Java of 17 or newer with keytool on its PATH.
 ARG BASE=docker.io/library/eclipse-temurin:25-jre
 FROM ${BASE}
 COPY target/recovery.jar deploy/recovery-operator /opt/recovery/

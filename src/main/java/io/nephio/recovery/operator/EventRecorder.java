@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nephio.recovery.api.FieldLimits;
 import io.nephio.recovery.api.WellKnownNames;
 import io.nephio.recovery.clusters.ApiErrors;
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -20,7 +21,7 @@ record EventRecorder(KubernetesClient client, String instance, InstantSource clo
   private static final Logger LOG = LoggerFactory.getLogger("io.nephio.recovery.Events");
   private static final DateTimeFormatter MICROS =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
-  private static final int MAX_NOTE_LENGTH = 1000;
+  private static final int MAX_NOTE_BYTES = 1000;
   private static final int MAX_NAME_LENGTH = 240;
 
   enum Type {
@@ -44,7 +45,7 @@ record EventRecorder(KubernetesClient client, String instance, InstantSource clo
             .withType(type.name())
             .withReason(reason)
             .withAction(action)
-            .withNote(FieldLimits.truncate(note, MAX_NOTE_LENGTH))
+            .withNote(fit(note, MAX_NOTE_BYTES))
             .withNewRegarding()
             .withApiVersion(about.getApiVersion())
             .withKind(about.getKind())
@@ -58,5 +59,11 @@ record EventRecorder(KubernetesClient client, String instance, InstantSource clo
     } catch (KubernetesClientException e) {
       LOG.warn("the event {} of {} could not be written: {}", reason, name, ApiErrors.text(e));
     }
+  }
+
+  private static String fit(String note, int length) {
+    String cut = FieldLimits.truncate(note, length);
+    boolean fits = cut.getBytes(StandardCharsets.UTF_8).length <= MAX_NOTE_BYTES;
+    return fits ? cut : fit(note, length - 20);
   }
 }

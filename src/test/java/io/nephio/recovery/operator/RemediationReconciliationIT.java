@@ -151,6 +151,22 @@ class RemediationReconciliationIT {
     assertThat(ledger.write(read, blocked)).isPresent();
   }
 
+  /** The API server counts the bytes of a note. */
+  @ParameterizedTest
+  @CsvSource({"a, 980", "é, 480", "電, 320", "🔥, 500"})
+  void aLongNoteIsCutAndItsEventWritten(String letter, int length) {
+    Remediation about = create(RemediationStatus.empty());
+
+    new EventRecorder(server.client(), "op-0", () -> NOW)
+        .record(about, EventRecorder.Type.Normal, "Long", "Plan", letter.repeat(2_000));
+
+    assertThat(server.client().events().v1().events().inNamespace("default").list().getItems())
+        .filteredOn(event -> event.getNote().startsWith(letter.repeat(9)))
+        .singleElement()
+        .satisfies(
+            event -> assertThat(event.getNote()).hasSizeBetween(length - 1, length).endsWith("…"));
+  }
+
   private static Optional<Duration> run(Remediation remediation) {
     return pass.run(remediation);
   }

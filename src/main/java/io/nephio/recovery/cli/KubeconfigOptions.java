@@ -74,6 +74,8 @@ final class KubeconfigOptions {
     // Each client encrypts its private key with a password that it has just made up, and decrypts
     // it again, all in memory. With 10,000 rounds, that is most of the work of creating one.
     Security.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
+    // Java would keep the password in HTTPS_PROXY from the proxy.
+    System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
     // HTTP/2 would turn a 401 into a broken connection on Java 17.
     config.setHttp2Disable(true);
     boolean hasCertificate =
@@ -83,10 +85,7 @@ final class KubeconfigOptions {
       config.setOauthToken("");
     }
     config.setUserAgent(MergeUserAgent.NAME);
-    return new KubernetesClientBuilder()
-        .withConfig(config)
-        .withHttpClientBuilderConsumer(MergeUserAgent::install)
-        .build();
+    return new KubernetesClientBuilder().withConfig(config).build();
   }
 
   private Config read(String path) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import javax.management.JMException;
 import javax.management.ObjectName;
 
@@ -13,15 +12,6 @@ import javax.management.ObjectName;
  * cannot bring any.
  */
 final class JavaSettings {
-  private static final Map<String, String> PROPERTIES =
-      Map.of(
-          // The threads of idle connections look around every 30 s instead of every 3 s.
-          "jdk.internal.httpclient.selectorTimeout",
-          "30000",
-          // With fewer than two threads in its common pool, Java 17 starts one for each answer.
-          "java.util.concurrent.ForkJoinPool.common.parallelism",
-          "2");
-
   /** Hands nothing to the second compiler. The first one takes it instead. */
   private static final String DIRECTIVES = "[{match: \"*.*\", c2: {Exclude: true}}]";
 
@@ -29,7 +19,8 @@ final class JavaSettings {
 
   /** Sets them, before the first connection is made. Options of Java come first. */
   static void apply() {
-    PROPERTIES.forEach(System.getProperties()::putIfAbsent);
+    // With fewer than two threads in its common pool, Java 17 starts one for each answer.
+    System.getProperties().putIfAbsent("java.util.concurrent.ForkJoinPool.common.parallelism", "2");
     if (!System.getProperty("java.vm.info", "").contains("emulated-client")) {
       excludeSecondCompiler();
     }

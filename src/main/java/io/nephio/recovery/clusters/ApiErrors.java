@@ -6,6 +6,7 @@ import io.nephio.recovery.facts.Connectivity;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.GeneralSecurityException;
@@ -14,6 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
+import org.apache.hc.core5.http.ConnectionClosedException;
 
 /** Classifies connection errors by their root cause. */
 public final class ApiErrors {
@@ -55,6 +57,9 @@ public final class ApiErrors {
     if (root instanceof ConnectException || root instanceof ClosedChannelException) {
       // Java's own client connects a second time, and then forgets why it could not the first time.
       return "cannot connect";
+    }
+    if (root instanceof ConnectionClosedException || root instanceof CancelledKeyException) {
+      return "the connection has ended";
     }
     if (root instanceof SocketTimeoutException || root instanceof TimeoutException) {
       return "no answer in time";

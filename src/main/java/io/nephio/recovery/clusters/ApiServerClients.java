@@ -33,7 +33,6 @@ record ApiServerClients(URI url) implements HttpClient.Factory {
           .withConfig(config)
           .withKubernetesSerialization(parser)
           .withHttpClientFactory(new ApiServerClients(URI.create(config.getMasterUrl())))
-          .withHttpClientBuilderConsumer(MergeUserAgent::install)
           .withTaskExecutor(Runnable::run)
           .build();
     } catch (RuntimeException e) {
@@ -45,7 +44,7 @@ record ApiServerClients(URI url) implements HttpClient.Factory {
   public Builder newBuilder(Config config) {
     Builder builder = new Builder(this);
     HttpClientUtils.applyCommonConfiguration(config, builder, this);
-    return builder;
+    return builder.addOrReplaceInterceptor("merge", new MergeUserAgent());
   }
 
   /** Serves other servers than this one, such as the issuer of a token. */

@@ -1,7 +1,6 @@
 package io.nephio.recovery.clusters;
 
 import io.fabric8.kubernetes.client.http.BasicBuilder;
-import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import java.util.function.Supplier;
@@ -15,13 +14,6 @@ public final class MergeUserAgent implements Interceptor {
   public static final String NAME = "recovery-operator";
 
   private static final ThreadLocal<String> MERGE = ThreadLocal.withInitial(() -> "");
-
-  private MergeUserAgent() {}
-
-  /** Makes a client name the merges. */
-  public static void install(HttpClient.Builder client) {
-    client.addOrReplaceInterceptor("merge", new MergeUserAgent());
-  }
 
   /** Sends these requests because of this merge. */
   public static <T> T because(String commit, Supplier<T> requests) {

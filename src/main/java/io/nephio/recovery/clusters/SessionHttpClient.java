@@ -9,15 +9,14 @@ import io.fabric8.kubernetes.client.http.StandardWebSocketBuilder;
 import io.fabric8.kubernetes.client.http.WebSocket;
 import io.fabric8.kubernetes.client.http.WebSocketResponse;
 import io.fabric8.kubernetes.client.utils.AsyncUtils;
+import java.io.IOException;
 import java.net.ProtocolException;
-import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,26 +60,26 @@ final class SessionHttpClient
     }
   }
 
-  /** Repeats only a request that was never sent, because its session had ended. */
+  /**
+   * Repeats only a request that was never sent, because its session had ended. A client that may
+   * retry others does so after an IOException.
+   */
   @Override
   public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
-      StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-    return send(request, consumer)
-        .exceptionallyCompose(
-            error ->
-                error.getCause() instanceof RequestNotExecutedException
-                    ? send(request, consumer)
-                    : CompletableFuture.failedFuture(
-                        error.getCause() instanceof TimeoutException
-                            ? new SocketTimeoutException()
-                            : error));
-  }
-
-  private CompletableFuture<HttpResponse<AsyncBody>> send(
       StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
     if (isClosed()) {
       return CompletableFuture.failedFuture(new IllegalStateException("the client is closed"));
     }
+    return send(request, consumer)
+        .exceptionallyCompose(
+            error ->
+                error.getCause() instanceof RequestNotExecutedException && !isClosed()
+                    ? send(request, consumer)
+                    : CompletableFuture.failedFuture(new IOException(error.getCause())));
+  }
+
+  private CompletableFuture<HttpResponse<AsyncBody>> send(
+      StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
     BasicHttpRequest head = new BasicHttpRequest(request.method(), request.uri());
     request.headers().forEach((name, values) -> values.forEach(v -> head.addHeader(name, v)));
     BasicAsyncEntityProducer body =

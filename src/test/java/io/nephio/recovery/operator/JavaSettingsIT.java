@@ -67,8 +67,7 @@ class JavaSettingsIT {
       assertThat(operator.jcmd("Compiler.codelist").lines())
           .anyMatch(line -> line.matches("\\d+ 1 \\d com\\.fasterxml.*"))
           .noneMatch(line -> line.matches("\\d+ 4 \\d (com|io|org)\\..*"));
-      assertThat(operator.jcmd("VM.system_properties"))
-          .contains("selectorTimeout=30000", "common.parallelism=2");
+      assertThat(operator.jcmd("VM.system_properties")).contains("common.parallelism=2");
     }
   }
 }

@@ -14,7 +14,6 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.nephio.recovery.clusters.ApiGroupDiscovery;
-import io.nephio.recovery.clusters.MergeUserAgent;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -326,7 +325,6 @@ public final class KubeApiServer implements AutoCloseable {
     return new KubernetesClientBuilder()
         .withConfig(config)
         .withKubernetesSerialization(SERIALIZATION)
-        .withHttpClientBuilderConsumer(MergeUserAgent::install)
         .build();
   }
 

@@ -92,6 +92,7 @@ class FleetBenchmark {
     env.management.apply(LargeFleet.POLICY);
     policies = env.management.client().resources(ClusterPolicy.class).inAnyNamespace().inform();
     Figures last = null;
+    Figures proposing = null;
     double ratio = 0;
     for (int size : SIZES) {
       fleet.grow(size);
@@ -107,13 +108,15 @@ class FleetBenchmark {
       }
       clearStatus();
       try (MeasuredProcess operator = MeasuredProcess.operator(folder, env)) {
-        print(Figures.of(operator, () -> seen() == size).row(size, "operator, 20 proposals", ""));
+        proposing = Figures.of(operator, () -> seen() == size);
+        print(proposing.row(size, "operator, 20 proposals", ""));
       }
       repair();
     }
     print(whileOthersHang(SIZES.get(SIZES.size() - 1)));
     assertThat(last.peak()).as("MB").isLessThan(MeasuredProcess.LIMIT_MB);
-    assertThat(last.threads()).isLessThan(200);
+    assertThat(last.threads()).isLessThan(60);
+    assertThat(proposing.atRest()).as("per cent of a core, with proposals").isLessThan(2);
     assertThat(ratio).as("start, against client-go").isLessThanOrEqualTo(1.5);
   }
 

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * The connections to the workload clusters, made from the Secrets that Cluster API keeps for them,
  * and one to the management cluster.
  *
- * <p>Their clients never retry a request. An automatic retry after a lost answer would not check
- * what the first request has done, and would escape the code that decides who may still act.
+ * <p>The clients for acts never retry a request. An automatic retry after a lost answer would not
+ * check what the first request has done, and would escape the code that decides who may still act.
  */
 public final class Connections implements AutoCloseable {
   private final KubernetesClient retrying;

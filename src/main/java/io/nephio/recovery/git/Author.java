@@ -8,7 +8,7 @@ import java.util.Map;
  */
 public record Author(String name, String email, String committer, String committerEmail) {
 
-  /** Nobody reads mail at the address that is used when none is set. */
+  /** Falls back to an address that receives no mail. */
   public static Author of(Map<String, String> environment) {
     String name = get(environment, "GIT_AUTHOR_NAME", "Nephio recovery operator");
     String email = get(environment, "GIT_AUTHOR_EMAIL", "recovery@nephio.invalid");
